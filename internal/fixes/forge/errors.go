@@ -96,7 +96,7 @@ func IsTemporary(err error) bool {
 		return e.IsRateLimit || e.Status > http.StatusInternalServerError
 	}
 	_, isUnreachable := errors.AsType[*url.Error](err)
-	return isUnreachable
+	return isUnreachable || errors.Is(err, errDiffPending)
 }
 
 // failure is the input of a Server's advice.

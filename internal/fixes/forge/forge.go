@@ -46,6 +46,9 @@ type Repository interface {
 	// ListPullRequests returns the latest pull requests from this repository's other branches to base, usually in one request. The state
 	// is Open or Closed, and Closed includes Merged.
 	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
+	// ListChangedLines returns the lines that a pull request removes and adds, each after "-" or "+". The result is nil if lines may not
+	// show all changes, as for a new, renamed or binary file, or for very many files.
+	ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error)
 	// GetChecks returns the result of the newest run of each check for a pull request's latest commit. With an error, it also returns the
 	// results that it could read.
 	GetChecks(ctx context.Context, pull *PullRequest) (Checks, error)

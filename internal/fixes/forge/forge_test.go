@@ -202,6 +202,9 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(BeElementOf(open, &pending))
 
+	t.Log("lists the changed lines")
+	g.Expect(r.ListChangedLines(ctx, p)).To(Equal([]string{"-tag: 1.27.1", "+tag: 1.27.5", "-same", "+second"}))
+
 	t.Log("adds and lists comments")
 	g.Expect(r.AddComment(ctx, p.Number, "Note\n\n<!-- marker -->")).To(Succeed())
 	g.Expect(r.ListComments(ctx, p.Number)).To(ContainElement("Note\n\n<!-- marker -->"))
@@ -214,6 +217,14 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(err).NotTo(HaveOccurred())
 	u.Commit(change.Branch, map[string]string{"notes.txt": "tested"})
 	g.Expect(r.GetBranch(ctx, change.Branch)).NotTo(HaveField("ID", commit))
+	declined.Commit, err = r.GetHead(ctx, change.Branch)
+	g.Expect(err).NotTo(HaveOccurred())
+	lines, err := r.ListChangedLines(ctx, declined)
+	for forge.IsTemporary(err) { // Gitea processes a commit in the background
+		time.Sleep(100 * time.Millisecond)
+		lines, err = r.ListChangedLines(ctx, declined)
+	}
+	g.Expect(lines, err).To(BeNil(), "a new file")
 	u.Close(declined.Number)
 	g.Expect(r.GetPullRequest(ctx, declined.Number)).To(HaveField("State", forge.Closed))
 

@@ -55,7 +55,7 @@ func newGitea(t *transport) (Repository, error) {
 	return &gitea{options: t.options, client: t.newClient(), url: t.api.JoinPath("repos", t.options.Owner, t.options.Name).String()}, nil
 }
 
-// send sends `in` as JSON unless it is nil, and decodes the response into `out`.
+// send sends `in` as JSON unless it is nil, and decodes the response into `out`. An io.Writer gets the response as it is.
 func (g *gitea) send(ctx context.Context, method, resource string, in, out any) error {
 	var body io.Reader
 	if in != nil {
@@ -75,6 +75,10 @@ func (g *gitea) send(ctx context.Context, method, resource string, in, out any) 
 		return err
 	}
 	defer func() { _ = response.Body.Close() }()
+	if raw, isRaw := out.(io.Writer); isRaw {
+		_, err := io.Copy(raw, response.Body)
+		return err
+	}
 	return json.NewDecoder(response.Body).Decode(out)
 }
 
@@ -199,6 +203,23 @@ func (g *gitea) ListPullRequests(ctx context.Context, base string, state State) 
 		}
 	}
 	return pulls, err
+}
+
+// ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
+func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+	var refs []struct{ Object struct{ SHA string } }
+	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/git/refs/pull/%d/head", pull.Number), nil, &refs); err != nil {
+		return nil, err
+	}
+	if len(refs) != 1 || refs[0].Object.SHA != pull.Commit {
+		return nil, errDiffPending
+	}
+
+	var diff strings.Builder
+	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d.diff", pull.Number), nil, &diff); err != nil {
+		return nil, err
+	}
+	return parseDiff(diff.String()), nil
 }
 
 func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {

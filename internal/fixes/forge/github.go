@@ -331,6 +331,25 @@ func (g *gitHub) ListPullRequests(ctx context.Context, base string, state State)
 	return pulls, err
 }
 
+func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+	if err := g.logIn(ctx); err != nil {
+		return nil, err
+	}
+	files, _, err := g.client.PullRequests.ListFiles(ctx, g.Owner, g.Name, int(pull.Number), &github.ListOptions{PerPage: diffPageSize})
+	if err != nil {
+		return nil, err
+	}
+
+	var patches []string
+	for _, file := range files {
+		if file.GetStatus() != "modified" {
+			return nil, nil
+		}
+		patches = append(patches, file.GetPatch())
+	}
+	return parsePatches(patches), nil
+}
+
 // GetChecks needs two requests, because GitHub Actions reports runs, and many other services report commit statuses.
 func (g *gitHub) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
 	var checks Checks

@@ -260,6 +260,23 @@ func (g *gitLab) ListPullRequests(ctx context.Context, base string, state State)
 // maxListedBody is the length of GitHub's longest description, in bytes. A list from GitLab keeps no more than that.
 const maxListedBody = 64 << 10
 
+func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+	page := &gitlab.ListMergeRequestDiffsOptions{ListOptions: gitlab.ListOptions{PerPage: diffPageSize}}
+	files, _, err := g.client.MergeRequests.ListMergeRequestDiffs(g.project, pull.Number, page, gitlab.WithContext(ctx))
+	if err != nil {
+		return nil, err
+	}
+
+	var patches []string
+	for _, file := range files {
+		if file.NewFile || file.DeletedFile || file.RenamedFile || file.AMode != file.BMode {
+			return nil, nil
+		}
+		patches = append(patches, file.Diff)
+	}
+	return parsePatches(patches), nil
+}
+
 // GetChecks reads the merge request, because its pipeline can run on a merge commit instead of the branch.
 func (g *gitLab) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
 	var checks Checks

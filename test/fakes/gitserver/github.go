@@ -25,7 +25,7 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
 			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns, "GET /actions/runs": g.listWorkflowRuns,
-			"POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
+			"GET /pulls/{number}/files": g.listFiles, "POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
 			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))

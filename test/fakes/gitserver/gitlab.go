@@ -24,6 +24,7 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
 			"GET ":                         g.getProject,
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
+			"GET /merge_requests/{number}/diffs":  g.listDiffs,
 			"GET /merge_requests/{number}/notes":  g.listNotes,
 			"POST /merge_requests/{number}/notes": func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
 		} {

@@ -63,7 +63,7 @@ type Run struct {
 	Start, End      int64
 }
 
-type commit struct{ message, tree, author string }
+type commit struct{ parent, message, tree, author string }
 
 // Server is a fake Git server. Its exported methods perform a user's actions, and are safe for concurrent use.
 type Server struct {
@@ -254,7 +254,7 @@ func (s *Server) addTree(base string, files map[string]string) string {
 
 func (s *Server) addCommit(parent, message, tree string) string {
 	id := hash(parent, message, tree, len(s.commits))
-	s.commits[id] = commit{message: message, tree: tree}
+	s.commits[id] = commit{parent: parent, message: message, tree: tree}
 	return id
 }
 
