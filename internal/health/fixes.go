@@ -170,6 +170,7 @@ func checkGit(c *Cluster, check *Check) {
 		}
 	}
 	check.addUnreadableChecks(c.listUpdates())
+	checkLimits(c, check)
 	// These are only warnings, because a cause such as an unlisted repository can be a decision.
 	check.addSteps(c.listUpdates(), func(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
 		isOfPolicy := !allCanRead && step.Reason == candorv1alpha1.ReasonGitHostNotAllowed

@@ -7,6 +7,6 @@ spec:
   minSeverity: HIGH
   exploitedMinSeverity: LOW
   deadlines: {exploitedDays: 3, criticalDays: 7, highDays: 30}
-  # A server-side apply refuses nulls, so the first policy has values that enable nothing. The budget is the default.
+  # The form would otherwise enable explanations, and set a budget that leaves no room for exploits.
   explanations: {mode: Disabled}
-  fixes: {pullRequestBudget: {maxPullRequests: 1}}
+  fixes: {mode: Suggest, scope: Minor, rules: {minimumAgeHours: 72}, pullRequestBudget: null}

@@ -6,6 +6,7 @@ package gitops
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -16,13 +17,10 @@ import (
 )
 
 const (
-	// defaultMaxOpen is the default maximum number of open pull requests for a namespace.
-	defaultMaxOpen = 5
 	// MaxWindow is the longest window of a namespace's budget.
 	MaxWindow = candorv1alpha1.MaxPullRequestWindowSeconds * time.Second
 
-	defaultNamespaceBudget, defaultClusterBudget = 1, 5
-	defaultWindow                                = 24 * time.Hour
+	defaultWindow = 24 * time.Hour
 	// maxAttempts is the number of attempts that an OperatingPolicy can store.
 	maxAttempts          = 1000
 	maxNamespaceAttempts = maxAttempts / 2
@@ -41,7 +39,7 @@ func warnAboutDefault(isSet bool, defaultLimit int) string {
 	if isSet {
 		return ""
 	}
-	return fmt.Sprintf(" Your value replaces the default of %d, and that of %d for new exploits.",
+	return fmt.Sprintf(" The default is %d, or %d for new exploits.",
 		defaultLimit, defaultFactors[imageupdate.PriorityNewExploit]*defaultLimit)
 }
 
@@ -58,6 +56,18 @@ func newBudget(configured *candorv1alpha1.PullRequestBudget, defaultLimit int) b
 	return budget{max(int(configured.MaxPullRequests), 1), cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)}
 }
 
+// newNamespaceBudget has no default limit for a new exploit, because a flaw in a common library affects many images at once.
+func newNamespaceBudget(configured *candorv1alpha1.PullRequestBudget, priority imageupdate.Priority) budget {
+	defaultLimit := defaultFactors[priority] * imageupdate.DefaultNamespaceBudget
+	if priority == imageupdate.PriorityNewExploit {
+		defaultLimit = math.MaxInt
+	}
+
+	b := newBudget(configured, defaultLimit)
+	b.window = min(b.window, MaxWindow)
+	return b
+}
+
 // resetTime returns the time when the budget has room again. The attempts must be sorted by time.
 func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Time {
 	if len(attempts) < b.limit {
@@ -72,10 +82,9 @@ func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Tim
 func Reserve(
 	operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, priority imageupdate.Priority, now time.Time,
 ) *Wait {
-	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*defaultClusterBudget)
+	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*imageupdate.DefaultClusterBudget)
 	share := budget{(cluster.limit + 1) / 2, cluster.window}
-	namespace := newBudget(settings.PullRequestBudget, defaultFactors[priority]*defaultNamespaceBudget)
-	namespace.window = min(namespace.window, MaxWindow)
+	namespace := newNamespaceBudget(settings.PullRequestBudget, priority)
 
 	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
 	all := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool { return a.ID == id })
@@ -89,9 +98,13 @@ func Reserve(
 		resetTime time.Time
 		warning   string
 	}
-	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit != nil, defaultClusterBudget)
+	var namespaceWarning string
+	if settings.PullRequestBudget == nil {
+		namespaceWarning = " Unlike the default, a limit that you set also applies to new exploits."
+	}
+	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit != nil, imageupdate.DefaultClusterBudget)
 	last := slices.MaxFunc([]limit{
-		{field, namespace.resetTime(own), warnAboutDefault(settings.PullRequestBudget != nil, defaultNamespaceBudget)},
+		{field, namespace.resetTime(own), namespaceWarning},
 		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all), clusterWarning},
 		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own), clusterWarning},
 		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts), ""},

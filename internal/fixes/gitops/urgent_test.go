@@ -50,8 +50,9 @@ func TestEachPriorityHasABoundedBudgetThatLowerOnesCannotUse(t *testing.T) {
 		q.addProposals(namespaces, "HIGH", oldExploitDate)
 		g.Expect(q.openAll(g)).To(Equal(map[string]int{"HIGH": routine}))
 
+		total := min(10*namespaces, 20) // a namespace can use half of the cluster's limit
 		q.addProposals(namespaces, "LOW", q.today())
-		g.Expect(q.openAll(g)).To(Equal(map[string]int{"LOW": 2 * routine}))
+		g.Expect(q.openAll(g)).To(Equal(map[string]int{"LOW": total - 2*routine}))
 		g.Expect(q.openAll(g)).To(BeEmpty())
 	}
 }
@@ -109,5 +110,5 @@ func TestTheAdviceToRaiseADefaultNamesTheRoomThatItRemoves(t *testing.T) {
 	q := newQueue(withProposal(newUnscanned("a", 2)), withProposal(newUnscanned("a", 1)))
 	g.Expect(q.check(g, 0)).To(BeEmpty())
 
-	g.Expect(q.Sort().WaitFor(&q.Updates[1], clusterSettings, "place").Message).To(ContainSubstring("4 for new exploits"))
+	g.Expect(q.Sort().WaitFor(&q.Updates[1], clusterSettings, "place").Message).To(ContainSubstring("also applies to new exploits"))
 }
