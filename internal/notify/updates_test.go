@@ -146,7 +146,10 @@ func TestOnlyChatIsToldOfAnotherToolsVersionOutsideTheScope(t *testing.T) {
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
 		State: "Open", URL: "https://git.test/1", External: true, Tag: "1.29.0",
 		Judgments: []candorv1alpha1.PullRequestJudgment{{URL: "https://git.test/1", Version: "1.29.0", Objection: candorv1alpha1.ObjectionNone}},
-		Others:    []candorv1alpha1.OtherPullRequest{{URL: "https://git.test/2", Version: "2.0.0", PlaceHash: "confirmed"}},
+		Others: []candorv1alpha1.OtherPullRequest{
+			{URL: "https://git.test/1", Version: "1.29.0", PlaceHash: "confirmed", Commit: "c", SingleUpdate: true},
+			{URL: "https://git.test/2", Version: "2.0.0", PlaceHash: "confirmed"},
+		},
 	}
 	body := func(to candorv1alpha1.SinkType) string {
 		request, err := updateMessages(newUpdateTarget(to, now), []candorv1alpha1.ImageUpdate{u}, now)[0].Request()

@@ -28,8 +28,8 @@ func (o *options) newUpdatesCommand() *cobra.Command {
 most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
-- ReadyToMerge: a pull request is open, and a scan shows that its image is
-  better.
+- ReadyToMerge: a pull request changes nothing but one update, and a scan shows
+  that its image is better. In JSON, commit names the commit that was judged.
 - Waiting: the update continues without you, for example after a scan, or once
   the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.

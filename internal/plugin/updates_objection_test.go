@@ -77,7 +77,7 @@ var objectionCases = map[candorv1alpha1.Objection]objectionCase{
 
 // describe returns a status whose recorded pull request has the given fields.
 func (c objectionCase) describe(recorded string) string {
-	other := fmt.Sprintf("{number: 7, url: '%s', version: next, placeHash: p}", pullRequestURL)
+	other := fmt.Sprintf("{number: 7, url: '%s', version: next, placeHash: p, commit: c, singleUpdate: true}", pullRequestURL)
 	if c.judgment != "" {
 		recorded += fmt.Sprintf(", judgments: [{url: 'https://git.test/pull/4', version: v1, objection: None}, {url: '%s', version: next, %s}]",
 			pullRequestURL, c.judgment)
@@ -150,6 +150,6 @@ func TestEachOutputAsksForTheReviewOfTheOnlyFix(t *testing.T) {
 // addJudgments acts as the pullrequest controller, unless the status has judgments.
 func addJudgments(u *candorv1alpha1.ImageUpdate) {
 	if pr := u.Status.PullRequest; pr != nil && pr.Judgments == nil {
-		pr.Judgments = judgment.Note(u, []*candorv1alpha1.ImageUpdate{u}, nil, noon).Judgments
+		pr.Judgments = judgment.Note(u, []*candorv1alpha1.ImageUpdate{u}, noon).Judgments
 	}
 }

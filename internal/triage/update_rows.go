@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
@@ -42,6 +43,10 @@ type UpdateRow struct {
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
+	// Commit and IsVerified are set only if the pull request is ready. The state applies to that commit, and to no later one. IsVerified is
+	// true if a rendering has shown the effect of the edit.
+	Commit     string `json:"commit,omitempty"`
+	IsVerified bool   `json:"verified,omitempty"`
 	nextstep.Step
 	// ImageUpdates holds NAMESPACE/NAME, and Workloads holds NAMESPACE/KIND/NAME. All four lists are sorted.
 	Namespaces   []string `json:"namespaces"`
@@ -59,6 +64,11 @@ type UpdateRow struct {
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 	row := &UpdateRow{Step: nextstep.Of(u)}
+	if row.State == nextstep.Ready {
+		row.Commit = judgment.JudgedCommit(u.Status.PullRequest)
+		row.IsVerified = u.Status.PullRequest.Verified
+	}
+
 	image, proposal := u.Spec.Image, row.Candidate
 	if chart := chartOf(u); chart != nil {
 		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
@@ -140,6 +150,7 @@ type updateKey struct {
 	// The other fields differ if the namespaces have other policies or Suppressions.
 	removed, added candorv1alpha1.SeverityCounts
 	isNew          bool
+	isVerified     bool
 }
 
 func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
@@ -158,6 +169,7 @@ func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
 		key.added = r.Added.BySeverity
 	}
 	key.waitUntil, key.isNew = r.WaitUntil, r.IsNew
+	key.isVerified = r.IsVerified
 	return key
 }
 

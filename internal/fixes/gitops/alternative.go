@@ -24,21 +24,21 @@ func (f Facts) findAlternative(other *Other, c *candorv1alpha1.Candidate) *alter
 	proposal := f.proposal()
 	switch {
 	case f.hasSoundPullRequest() && superseding != other:
-		return f.newAlternative(f.Record.URL, f.own())
+		return newAlternative(f.Update, f.Record.URL, f.own())
 	case fix == other:
 		return nil
 	case fix != nil && !f.Judge(fix.URL).IsHeldUp(f.Update):
-		return f.newAlternative(fix.URL, fixed)
+		return newAlternative(f.Update, fix.URL, fixed)
 	case f.isOutdone(c), proposal != nil && !f.Record.Declines(proposal) && !f.Record.IsOpen():
-		return f.newAlternative("", proposal)
+		return newAlternative(f.Update, "", proposal)
 	default:
 		return nil
 	}
 }
 
 // newAlternative returns nil unless c can be merged.
-func (f Facts) newAlternative(url string, c *candorv1alpha1.Candidate) *alternative {
-	effect := judgment.RuleFor(f.Update, c).Effect
+func newAlternative(u *candorv1alpha1.ImageUpdate, url string, c *candorv1alpha1.Candidate) *alternative {
+	effect := judgment.RuleFor(u, c).Effect
 	if c == nil || !c.Verdict.IsGain() || effect.ForbidsMerge() {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
@@ -50,6 +51,18 @@ func WatchedTags(r Record) []string {
 	const maxWatched = 3
 	tags := otherDeclines(r)
 	return tags[max(len(tags)-maxWatched, 0):]
+}
+
+// IsWorthAdopting reports whether the pull request for one of the WatchedTags takes the place of the recorded one. u must have an offer.
+func IsWorthAdopting(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest, declined string) bool {
+	if pull.State == forge.Open {
+		return true
+	}
+
+	offer := u.Status.Offer()
+	isUrgentFix := offer.Urgency.Exploited && declined == declineOf(u, offer.Version(), offer.Digest)
+	isClosedByUser := pull.State == forge.Closed && !IsClosedBody(pull.Body)
+	return isUrgentFix && isClosedByUser && !r.IsOpen()
 }
 
 // InheritDeclines adds the candidates that a user has declined for the record's value in Git, with any running image or namespace.

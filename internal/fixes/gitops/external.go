@@ -26,8 +26,8 @@ const (
 )
 
 // lastSearchTime returns the last scheduled search up to t. Each ImageUpdate has its own time of day, so a backlog causes no burst.
-func (f Facts) lastSearchTime(t time.Time) time.Time {
-	offset := time.Duration(crc32.ChecksumIEEE([]byte(f.Update.Namespace+"/"+f.Update.Name))) * time.Second % searchInterval
+func lastSearchTime(u *candorv1alpha1.ImageUpdate, t time.Time) time.Time {
+	offset := time.Duration(crc32.ChecksumIEEE([]byte(u.Namespace+"/"+u.Name))) * time.Second % searchInterval
 	return t.Add(-offset).Truncate(searchInterval).Add(offset)
 }
 
@@ -35,7 +35,7 @@ func (f Facts) lastSearchTime(t time.Time) time.Time {
 // sibling has requested a search.
 func (f Facts) isSearchDue() bool {
 	scheduled := f.Record.NextCheckTime.Time
-	isDaily := f.Wait != nil && !scheduled.IsZero() && !f.Now.Before(scheduled) && scheduled.Sub(f.lastSearchTime(scheduled)) < time.Minute
+	isDaily := f.Wait != nil && !scheduled.IsZero() && !f.Now.Before(scheduled) && scheduled.Sub(lastSearchTime(f.Update, scheduled)) < time.Minute
 	return isDaily || f.IsWoken
 }
 
@@ -71,7 +71,13 @@ func (f Facts) mustTrackOthers() bool {
 // mustFindPlaces reports whether another pull request has changed, so that Candor needs the edit to know where to look in its files.
 func (f Facts) mustFindPlaces() bool {
 	canRender := f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil
-	return canRender && !f.IsObsolete() && slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && !o.IsConfirmed() })
+	return canRender && !f.IsObsolete() && slices.ContainsFunc(f.Record.Others, isUnread)
+}
+
+// isUnread reports whether Candor has yet to read the files of a pull request. Versions before 0.11.0 did not read all of them.
+func isUnread(other Other) bool {
+	isRead := other.IsConfirmed() && other.Commit != ""
+	return other.Version != "" && !isRead
 }
 
 // FindUnconfirmed returns another pull request whose files Candor has not compared with the edit, or nil.
@@ -80,8 +86,11 @@ func FindUnconfirmed(f Facts) *Other {
 		return nil
 	}
 	place := PlaceHash(f.Record.RepositoryHash, f.Edit.Places[0])
-	if i := slices.IndexFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && o.PlaceHash != place }); i >= 0 {
-		return &f.Record.Others[i]
+	for i, other := range f.Record.Others {
+		hasMoved := other.Version != "" && other.PlaceHash != place
+		if hasMoved || isUnread(other) {
+			return &f.Record.Others[i]
+		}
 	}
 	return nil
 }
@@ -99,6 +108,10 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	var best *candorv1alpha1.Candidate
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
+		if isGroupBesideUrgentFix(other, f.proposal(), &f.Record) {
+			continue
+		}
+
 		c := imageupdate.VerdictOn(f.Update, other)
 		if c == nil || !f.canBeFix(c) || f.Judge(other.URL).IsNoFixFor(f.Update, HoldsPlace(&f.Record)) {
 			continue
@@ -112,6 +125,12 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 		}
 	}
 	return fix, best
+}
+
+// isGroupBesideUrgentFix reports whether another pull request is a group, while Candor can propose a fix for an exploit. That fix must not
+// wait for the group's scans, checks and review. proposal can be nil.
+func isGroupBesideUrgentFix(other *Other, proposal *candorv1alpha1.Candidate, r *Record) bool {
+	return other.IsGroup() && proposal != nil && proposal.Urgency.Exploited && !r.Declines(proposal)
 }
 
 func (f Facts) hasFix() bool {
@@ -137,17 +156,17 @@ func (f Facts) isOutdone(c *candorv1alpha1.Candidate) bool {
 	if proposal == nil || f.Record.Declines(proposal) || proposal.Version() == c.Version() {
 		return false
 	}
-	return f.mustWait(c) || imageupdate.Supersedes(proposal, c)
+	return mustWait(f.Update, c) || imageupdate.Supersedes(proposal, c)
 }
 
-func (f Facts) mustWait(c *candorv1alpha1.Candidate) bool {
-	return judgment.RuleFor(f.Update, c).Effect == judgment.Wait
+func mustWait(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	return judgment.RuleFor(u, c).Effect == judgment.Wait
 }
 
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
 func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
 	fix, c := FindFix(f)
-	if fix == nil || f.mustWait(c) || f.Judge(fix.URL).IsHeldUp(f.Update) {
+	if fix == nil || mustWait(f.Update, c) || f.Judge(fix.URL).IsHeldUp(f.Update) {
 		return nil, nil
 	}
 	if own := f.own(); own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
@@ -174,23 +193,26 @@ func (f Facts) mayBeDuplicate() bool {
 }
 
 // timeForVerdict returns how much longer Candor expects a verdict on the version that another pull request sets, or zero.
-func (f Facts) timeForVerdict(other *Other) time.Duration {
-	c := imageupdate.FindVersion(f.Update, other.Version)
+func timeForVerdict(u *candorv1alpha1.ImageUpdate, other *Other, now time.Time) time.Duration {
+	c := imageupdate.FindVersion(u, other.Version)
 	hasFailed := c != nil && c.Verdict == candorv1alpha1.VerdictUnknown && !imageupdate.PinsOtherImage(other, c)
-	if other.Version == "" || hasFailed || imageupdate.VerdictOn(f.Update, other) != nil {
+	if other.Version == "" || hasFailed || imageupdate.VerdictOn(u, other) != nil {
 		return 0
 	}
 	limit := scanTime
-	if !f.Update.Status.ScanRequestTime.IsZero() {
+	if !u.Status.ScanRequestTime.IsZero() {
 		limit = maxHold
 	}
-	return max(other.FirstSeenTime.Add(limit).Sub(f.Now), 0)
+	return max(other.FirstSeenTime.Add(limit).Sub(now), 0)
 }
 
 // AwaitVerdicts returns a fault if Candor must not open a pull request yet, because another one may turn out to be the fix.
 func AwaitVerdicts(f Facts) *fault.Fault {
 	for _, other := range f.Record.Others {
-		if remaining := f.timeForVerdict(&other); remaining > 0 && !imageupdate.IsOtherMajor(f.Update, other.Version) {
+		if imageupdate.IsOtherMajor(f.Update, other.Version) || isGroupBesideUrgentFix(&other, f.proposal(), &f.Record) {
+			continue
+		}
+		if remaining := timeForVerdict(f.Update, &other, f.Now); remaining > 0 {
 			return fault.Waitf(candorv1alpha1.ReasonNoProposal, min(remaining, f.PollInterval),
 				"Pull request %s sets %s. Candor is waiting for the scan of that version.", other.URL, other.Version)
 		}

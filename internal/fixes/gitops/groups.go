@@ -6,7 +6,6 @@ package gitops
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 
@@ -42,21 +41,21 @@ func (f Facts) factsOf(row *judgment.Row) Facts {
 // NoteJudgments returns the Record with the judgment on each of its pull requests.
 func NoteJudgments(f Facts) Record {
 	updates := f.listUpdates()
-	r := judgment.Note(updates[len(updates)-1], updates, f.Awaited, f.Now)
+	r := judgment.Note(updates[len(updates)-1], updates, f.Now)
 	for i := range r.Others {
-		r.Others[i].ScanHash = f.hashVerdict(r.Others[i])
+		r.Others[i].ScanHash = hashVerdict(f.Update, r.Others[i])
 	}
 	return r
 }
 
 // hashVerdict stays the same while a scan is repeated. It also changes when the last candidate is judged, for which a comment can be waiting.
-func (f Facts) hashVerdict(other Other) string {
-	c := imageupdate.FindVersion(f.Update, other.Version)
+func hashVerdict(u *candorv1alpha1.ImageUpdate, other Other) string {
+	c := imageupdate.FindVersion(u, other.Version)
 	switch {
 	case c == nil || c.Verdict == "":
 		return other.ScanHash
-	case isJudged(f.Update):
-		return Hash(ScanHash(c), c.Verdict, other.Harmful, f.mustWait(c))
+	case isJudged(u):
+		return Hash(ScanHash(c), c.Verdict, other.Harmful, mustWait(u, c))
 	default:
 		return cmp.Or(other.ScanHash, Hash(c.Verdict))
 	}
@@ -78,21 +77,8 @@ func ListUnaware(f Facts, pull *forge.PullRequest) []*candorv1alpha1.ImageUpdate
 	})
 }
 
-// IsUnchecked reports whether Candor has not yet tried to find u's repository, for example because the search in the registry comes first.
-func IsUnchecked(u *candorv1alpha1.ImageUpdate) bool {
-	hasNoResult := Condition(u).Reason == "" || Condition(u).Reason == candorv1alpha1.ReasonNoProposal
-	return hasNoResult && recordOf(u).RepositoryHash == "" && recordOf(u).NextCheckTime.Time.IsZero()
-}
-
-// MayBeNewGroup reports whether a pull request that has recently got its version also names u's image. pull can be nil. u can belong to
-// another team and repository, so it must not hold up the pull request for long.
-func MayBeNewGroup(other Other, pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate, now time.Time) bool {
-	isNew := other.Version != "" && now.Sub(other.FirstSeenTime.Time) < maxHold
-	return isNew && pull != nil && len(ListMentions(pull, u)) > 0
-}
-
 // KeepObjections returns the Record of an image that has lost its Findings. It keeps the pull requests to which the image objects, because
-// a group would otherwise be ready to merge as soon as a user has merged a safe version instead.
+// a group would otherwise lose its warning as soon as a user has merged a safe version instead.
 func KeepObjections(f Facts) Record {
 	f.Record.Others = slices.DeleteFunc(slices.Clone(f.Record.Others), func(other Other) bool {
 		own := f.Judge(other.URL).RowOf(f.Update)

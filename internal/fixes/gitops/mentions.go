@@ -139,12 +139,6 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 
 func hashMentions(mentions []string) string { return Hash(mentions[:min(len(mentions), 1)]) }
 
-// NamesNewVersion reports whether a pull request's text names another version for u than at u's last check.
-func NamesNewVersion(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
-	last := FindOther(recordOf(u).Others, pull.Number)
-	return last == nil || !strings.HasPrefix(last.ContentHash, hashMentions(ListMentions(pull, u)))
-}
-
 // WithVersion records what another pull request sets. An empty version means that it sets none for the ImageUpdate's workloads.
 func WithVersion(other Other, version, digest string, now time.Time) Other {
 	if version != other.Version || digest != other.Digest {

@@ -28,13 +28,13 @@ type Facts struct {
 	IsAudit      bool
 	Now          time.Time
 	PollInterval time.Duration
+	// Cluster is the name of the cluster. It can be empty.
+	Cluster string
 
 	// Siblings has the other ImageUpdates for the same repository and branch. It can be nil if the Record lists no open pull request.
 	Siblings []*candorv1alpha1.ImageUpdate
 	// IsWoken is true if a sibling has seen a change to a pull request that names this image.
 	IsWoken bool
-	// Awaited has the URLs of the pull requests that name a new version for a sibling, until that sibling has been checked.
-	Awaited []string
 
 	// Base is nil before Connect.
 	Base *Base
@@ -83,7 +83,7 @@ const (
 	Adopt Action = "Adopt"
 	// TrackOthers records the open pull requests of users and other tools that mention the image, and the closing of earlier ones.
 	TrackOthers Action = "TrackOthers"
-	// ConfirmOthers reads the version that each of these pull requests sets in the places of the edit.
+	// ConfirmOthers reads the version that each of these pull requests sets in the places of the edit, and whether it changes more.
 	ConfirmOthers Action = "ConfirmOthers"
 	// Link records the result of FindFix as the external pull request.
 	Link Action = "Link"
@@ -320,7 +320,7 @@ func (f Facts) nextForProposal() Decision {
 	case f.hasFix():
 		return Decision{Action: Link}
 	case f.Record.Declines(f.proposal()):
-		return f.reportDeclined()
+		return f.report(candorv1alpha1.ReasonPullRequestDeclined, describeDecline(f.Update, f.Record))
 	case f.lacksDrafts():
 		return f.report(candorv1alpha1.ReasonDraftNotSupported, f.explainDrafts())
 	case f.hasUnusablePrefix():

@@ -78,6 +78,7 @@ func proposes(version string, verdict candorv1alpha1.Verdict, exploited int32) c
 	return func(f *Facts) {
 		f.Record.Others = append(f.Record.Others, Other{
 			Number: 7, URL: "https://git.test/7", Version: version, PlaceHash: f.Record.PlaceHash, FirstSeenTime: metav1.NewTime(f.Now),
+			Commit: "read", SingleUpdate: true,
 		})
 		if imageupdate.FindVersion(f.Update, version) == nil {
 			c := candorv1alpha1.Candidate{Tag: version, Digest: "x", Verdict: verdict, Removed: &candorv1alpha1.VulnerabilitySet{Exploited: exploited}}

@@ -9,8 +9,11 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
-// searchesOthers reports whether Candor looks for other pull requests although it has no proposal. They can set a version that is outside
-// the policy's scope, or that Candor has rejected.
+// This file is for an image for which Candor has no version to propose. Renovate or a user can still open a pull request for it, such as
+// for a major update, and the team then needs Candor's verdict on that version.
+
+// searchesOthers reports whether such a pull request is worth a request to the Git server. Once the image has no Findings, Candor only
+// follows the pull requests that it has warned about.
 func (f Facts) searchesOthers() bool {
 	kind := imageupdate.KindOf(f.Update)
 	mayBeNamed := kind == candorv1alpha1.SearchTags || kind == candorv1alpha1.SearchChart || f.IsWoken || f.hasOthers()
@@ -20,12 +23,14 @@ func (f Facts) searchesOthers() bool {
 	return f.WantsOthers() && mayBeNamed
 }
 
-// followsMerge reports whether an external pull request that was the fix awaits its rollout, and can still be reverted.
+// followsMerge reports whether the team has merged another tool's fix, while the old image still runs. If the team reverts that merge,
+// Candor must notice, so that it does not recommend the version again.
 func (f Facts) followsMerge() bool {
 	return f.isExternal() && f.Record.State == candorv1alpha1.PullRequestMerged && f.own() != nil
 }
 
-// nextWithoutProposal is for a record without an open pull request.
+// nextWithoutProposal recommends another tool's pull request if that fixes the image, and notices a revert. For both, Candor must first
+// find the value in Git that sets the image. If the team has nothing to merge or revert, the next check can wait for hours.
 func (f Facts) nextWithoutProposal() Decision {
 	canLink := f.hasFix() && f.Record.State != candorv1alpha1.PullRequestPaused
 	needsEdit := f.followsCompanions() || f.followsMerge() || canLink
@@ -47,15 +52,15 @@ func (f Facts) nextWithoutProposal() Decision {
 	}
 }
 
-// reportFinal schedules no further check. Without a proposal, neither a revert nor a reopening matters.
+// reportFinal schedules no further check. Nothing that the team does in Git would change the advice for this image.
 func (f Facts) reportFinal() Decision {
 	step := f.reportRecord()
 	step.Result.Recheck = 0
 	return step
 }
 
-// Fail returns the result of a check that a fault has ended. A search for other pull requests alone does not make the condition report
-// the fault, because Candor may have no pull request to open for that image in any case.
+// Fail returns the result of a check that a fault has ended. The team is asked to repair the access to Git only if a fix depends on it.
+// If Candor was merely looking for other tools' pull requests, it keeps its last result and tries again later.
 func Fail(f Facts, failure *fault.Fault) *Result {
 	if f.Record.IsOpen() || f.proposal() != nil || f.followsCompanions() {
 		return ResultOf(failure)

@@ -120,6 +120,17 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 	return r
 }
 
+// ObserveCommit records the latest commit of a pull request that Candor opened. A user's commit ends what Candor knows about its changes.
+func ObserveCommit(r Record, commit string) Record {
+	switch {
+	case r.Ownership() == candorv1alpha1.OwnPullRequest:
+		r.JudgedCommit = r.Commit
+	case r.JudgedCommit != commit:
+		r.JudgedCommit = ""
+	}
+	return r
+}
+
 // ObserveEnded records a pull request that is merged or closed.
 func ObserveEnded(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest) Record {
 	r.Caveat, r.Checks = "", nil

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -93,7 +94,10 @@ func (f Facts) reportOpen() Decision {
 	}
 	switch f.Record.Ownership() {
 	case candorv1alpha1.ExternalPullRequest:
-		step.Result.Message += " A user or another tool opened it, and it sets the scanned version. Candor has not checked its other changes."
+		step.Result.Message += " A user or another tool opened it, and it sets the scanned version."
+		if judgment.JudgedCommit(&f.Record) == "" {
+			step.Result.Message += " Candor has not checked its other changes."
+		}
 	case candorv1alpha1.SharedPullRequest:
 		step.Result.Message += " Candor opened it for other workloads that use the same value in Git."
 	case candorv1alpha1.TouchedPullRequest:
@@ -128,23 +132,25 @@ func (f Facts) reportWait() Decision {
 	if len(WatchedTags(f.Record)) > 0 || f.hasOthers() {
 		result.Recheck = min(result.Recheck, f.PollInterval)
 	}
-	nextSearch := f.lastSearchTime(f.Now).Add(searchInterval)
+	nextSearch := lastSearchTime(f.Update, f.Now).Add(searchInterval)
 	result.Recheck = min(result.Recheck, nextSearch.Sub(f.Now))
 	return Decision{Action: Report, Result: result}
 }
 
-func (f Facts) reportDeclined() Decision {
-	version := declineOf(f.Update, f.proposal().Version(), f.proposal().Digest)
-	isRecorded := version == declineOf(f.Update, f.Record.Tag, f.Record.Digest)
-	action := "closed or reverted"
+// describeDecline also gives the way back, because a routine update can later become the fix for an exploit.
+func describeDecline(u *candorv1alpha1.ImageUpdate, r Record) string {
+	const format = "A user %s the pull request for %s, so Candor does not propose this version again. To take the update after all, %s."
+	version := declineOf(u, u.Status.Offer().Version(), u.Status.Offer().Digest)
+	isRecorded := version == declineOf(u, r.Tag, r.Digest)
+
 	switch {
-	case isRecorded && f.Record.State == candorv1alpha1.PullRequestReverted:
-		action = "reverted"
-	case isRecorded && f.Record.State == candorv1alpha1.PullRequestDeclined:
-		action = "closed"
+	case isRecorded && r.State == candorv1alpha1.PullRequestReverted:
+		return fmt.Sprintf(format, "reverted", version, "apply "+r.URL+" again")
+	case isRecorded && r.State == candorv1alpha1.PullRequestDeclined:
+		return fmt.Sprintf(format, "closed", version, "reopen "+r.URL+" and merge it")
+	default:
+		return fmt.Sprintf(format, "closed or reverted", version, "reopen that pull request, or set the version yourself")
 	}
-	return f.report(candorv1alpha1.ReasonPullRequestDeclined,
-		fmt.Sprintf("A user %s the pull request for %s. Candor does not propose this version again.", action, version))
 }
 
 func (f Facts) reportRefusedEdit() Decision {

@@ -74,7 +74,7 @@ func CommentFor(f Facts, pull *forge.PullRequest, omitVulnerabilities bool) *Ver
 		v.Version = commentedVersion(own)
 	}
 	if !isRetraction && slices.ContainsFunc(j, func(r *judgment.Row) bool { return r.Other.CommentHash != "" }) {
-		v.Text += "This comment replaces Candor's earlier comments about the same images.\n\n"
+		v.Text += "This comment replaces Candor's earlier comments about the same images and cluster.\n\n"
 	}
 	v.Text += verdictMarker(v.Hash)
 	v.previous = other.CommentHash
@@ -113,12 +113,12 @@ func (f Facts) chooseComment(other *Other, rows []*judgment.Row, omitVulnerabili
 	case !slices.ContainsFunc(rows, f.hasResult):
 		return f.retract(other, rows)
 	case len(rows) > 1:
-		return &VerdictComment{Text: describeGroup(rows, omitVulnerabilities), Hash: hashGroup(rows)}
+		return &VerdictComment{Text: describeGroup(rows, omitVulnerabilities) + describeExtent(rows, f.Cluster), Hash: hashReview(rows, hashGroup(rows))}
 	case rows[0].IsGain() && !isJudged(rows[0].Update), HasNewJudgments(f.factsOf(rows[0])): // the update to merge instead can still change
 		return nil
 	default:
 		single := f.newImageComment(rows[0], rows[0], omitVulnerabilities)
-		return &VerdictComment{Text: single.describe(), Hash: single.hash()}
+		return &VerdictComment{Text: single.describe() + describeExtent(rows, f.Cluster), Hash: hashReview(rows, single.hash())}
 	}
 }
 
@@ -137,9 +137,9 @@ func (f Facts) awaitsMore(j judgment.Judgment, pull *forge.PullRequest) bool {
 	}
 
 	isRecent := func(r *judgment.Row) bool { return f.Now.Sub(r.Other.FirstSeenTime.Time) < scanTime }
-	isUnread := func(r *judgment.Row) bool { return isRecent(r) && !r.Other.IsConfirmed() && !r.IsObsolete() }
+	awaitsReading := func(r *judgment.Row) bool { return isRecent(r) && !r.Other.IsConfirmed() && !r.IsObsolete() }
 	awaitsSibling := slices.ContainsFunc(j, isRecent) && len(ListUnaware(f, pull)) > 0
-	return awaitsSibling || slices.Contains(f.Awaited, URL(pull)) || slices.ContainsFunc(j, (*judgment.Row).AwaitsScan) || slices.ContainsFunc(j, isUnread)
+	return awaitsSibling || slices.ContainsFunc(j, (*judgment.Row).AwaitsScan) || slices.ContainsFunc(j, awaitsReading)
 }
 
 // isComparisonOutdated reports whether the image that the candidates were compared with is gone, or is about to be replaced.

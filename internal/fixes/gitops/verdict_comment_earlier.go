@@ -18,6 +18,10 @@ import (
 
 // listParts returns the comments that an earlier version would have written. rows starts with the gravest.
 func (f Facts) listParts(rows []*judgment.Row, omitVulnerabilities bool) []imageComment {
+	if needsReview(rows) { // earlier versions advised the merge
+		return nil
+	}
+
 	var parts []imageComment
 	for _, r := range rows {
 		if f.hasResult(r) {
@@ -29,6 +33,10 @@ func (f Facts) listParts(rows []*judgment.Row, omitVulnerabilities bool) []image
 
 // hasEarlierComments reports whether the last comment of each row, and that of the ImageUpdate, is one from 0.9.0 that is still true.
 func (f Facts) hasEarlierComments(j judgment.Judgment, rows []*judgment.Row, other *Other) bool {
+	if needsReview(rows) {
+		return false
+	}
+
 	isStillTrue := func(r *judgment.Row) bool {
 		return r != nil && f.hasResult(r) && r.Other.CommentHash == f.newImageComment(r, j[0], false).hash()
 	}

@@ -86,6 +86,7 @@ func withDB(verdict candorv1alpha1.Verdict) change {
 		proposes("1.0.6", verdict, 0)(&db)
 		db.Update.Status.Candidates[0].Added = critical(1, "CVE|1")
 		db.Record.Others[0].ContentHash = Hash(nil) + Hash("", "", "") // it has seen the pull request that commentOnFirst passes
+		db.Record.Others[0].SingleUpdate = false
 		db.Update.Status.PullRequest = new(NoteJudgments(db))
 		f.Siblings = append(f.Siblings, db.Update)
 	}
@@ -155,7 +156,20 @@ func TestACommentOnAGroupHasARowForEachImage(t *testing.T) {
 	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected), tooNew, ownIsOpen).Hash).To(Equal(comment.Hash))
 	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected)).Hash).NotTo(Equal(comment.Hash))
 	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected), otherAdds(1)).Hash).To(Equal(commentOn(withDB(candorv1alpha1.VerdictRejected)).Hash))
-	g.Expect(commentOn(withDB(candorv1alpha1.VerdictUnknown)).Text).To(HavePrefix("**Candor has no objection, but could not scan `db 1.0.6`."))
+	g.Expect(commentOn(withDB(candorv1alpha1.VerdictUnknown)).Text).To(And(HavePrefix("**Review all changes"), ContainSubstring("| `db 1.0.6` | Unknown |")))
+}
+
+func TestACommentOnOtherChangesCorrectsTheAdviceToMergeButRepeatsNoWarning(t *testing.T) {
+	g := NewWithT(t)
+	grouped := func(f *Facts) {
+		f.Record.Others[0].SingleUpdate = false
+		f.Cluster = "east"
+	}
+
+	comment := commentOn(withdrawn, grouped)
+	g.Expect(comment.Text).To(And(HavePrefix("**Review all changes"), ContainSubstring("checked only `web 1.2.0`, and only for cluster `east`.")))
+	g.Expect(comment.IsAmong([]string{readEarlierComments(t)["simple"], commentOn(withdrawn).Text})).To(BeFalse())
+	g.Expect(commentOn(tooNew, grouped).Hash).To(Equal(commentOn(tooNew).Hash))
 }
 
 func TestOnlyAWarningDoesNotWaitForTheOtherScans(t *testing.T) {

@@ -112,3 +112,11 @@ func hashGroup(rows []*judgment.Row) string {
 	}
 	return Hash(facts...)
 }
+
+// hashReview changes a comment's hash if the comment asks for a review of other changes.
+func hashReview(rows []*judgment.Row, hash string) string {
+	if needsReview(rows) {
+		return Hash(hash, "review")
+	}
+	return hash
+}

@@ -14,12 +14,31 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
+// needsReview reports whether a pull request has no objection, but changes more than one update. rows starts with the gravest.
+func needsReview(rows []*judgment.Row) bool {
+	isGroup := slices.ContainsFunc(rows, func(r *judgment.Row) bool { return r.Other.IsGroup() })
+	return isGroup && rows[0].Effect == judgment.Allow
+}
+
+// describeExtent returns the paragraph that ends a comment. Other clusters can deploy the same repository, and reach another result.
+func describeExtent(rows []*judgment.Row, cluster string) string {
+	updates := "the updates in this table"
+	if len(rows) == 1 {
+		updates = code(rows[0].String())
+	}
+
+	place := "the cluster that it runs in"
+	if cluster != "" {
+		place = "cluster " + code(cluster)
+	}
+	return fmt.Sprintf("Candor has checked only %s, and only for %s.\n\n", updates, place)
+}
+
 // describeJudgment returns the sentence that starts a comment. rows starts with the gravest.
 func describeJudgment(rows []*judgment.Row) string {
-	unscanned := slices.IndexFunc(rows, func(r *judgment.Row) bool { return !r.IsScanned })
 	switch {
-	case rows[0].Effect == judgment.Allow && unscanned >= 0:
-		return "Candor has no objection, but could not scan " + code(rows[unscanned].String()) + "."
+	case needsReview(rows):
+		return "Review all changes before you merge this pull request. Candor may not have checked all of them."
 	case rows[0].Effect == judgment.Allow && !slices.ContainsFunc(rows, (*judgment.Row).IsGain):
 		return "This update is no fix."
 	default:
@@ -33,12 +52,17 @@ func describeGroup(rows []*judgment.Row, omitVulnerabilities bool) string {
 	fmt.Fprintf(&b, "**%s**\n\n| Update | Objection | Scan |\n|---|---|---|\n", describeJudgment(rows))
 
 	for _, r := range rows {
-		objection := "None"
-		if r.Effect != judgment.Allow {
+		var objection string
+		switch {
+		case r.Effect != judgment.Allow:
 			objection = r.Format("It "+r.Fact+".", "")
+		case r.IsScanned:
+			objection = "None"
+		default:
+			objection = "Unknown"
 		}
 
-		scan := "Candor has no scan of this image."
+		scan := "Candor has not compared this version with the running one."
 		if c := r.Candidate; r.IsScanned {
 			d := Description{Update: r.Update, OmitVulnerabilities: omitVulnerabilities}
 			scan = joinSentences(d.describeEffect(c, "It"), describeEarlyUpdate(c), d.describeScan(c))
@@ -46,7 +70,7 @@ func describeGroup(rows []*judgment.Row, omitVulnerabilities bool) string {
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s |\n", cell(code(r.String())), objection, cell(scan))
 	}
-	return b.String() + notes.String() + "\nCandor has not checked the rest of this pull request.\n\n"
+	return b.String() + notes.String() + "\n"
 }
 
 // cell escapes the one character that ends a table's cell even within code.
@@ -71,18 +95,18 @@ func (e imageComment) describe() string {
 	fmt.Fprintln(&b, joinSentences(step, e.describeEffect(c, e.nameUpdate(c)), e.describeAlternative(), describeEarlyUpdate(c)))
 	e.writeSet(&b, "Added", c.Added, false)
 	e.writeNotCompared(&b, c)
-	return b.String() + "\n" + joinSentences(e.describeScan(c), "Candor has not checked the rest of this pull request.\n\n")
+	return b.String() + "\n" + strings.TrimLeft(e.describeScan(c)+" ", " ")
 }
 
 // describeStep returns the judgment, and the update to merge instead.
 func (e imageComment) describeStep() string {
 	a := e.alternative
 	var own string
-	if a == nil || e.row.Effect != judgment.Allow {
+	if a == nil || e.row.Effect != judgment.Allow || e.row.Other.IsGroup() {
 		own = describeJudgment([]*judgment.Row{e.row})
 	}
 	order := "instead"
-	if e.row.IsMajor() {
+	if e.row.IsMajor() || needsReview([]*judgment.Row{e.row}) {
 		order = "first"
 	}
 

@@ -105,6 +105,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	case len(sum.removed) == 0:
 		c.Verdict = candorv1alpha1.VerdictRejected
 		c.Message = describeNoGain(&c)
+		c.AddsOnlyUnselected = areAllUnselected(sum.added, filter)
 	case sum.serious == nil && isBalanced:
 		c.Verdict = candorv1alpha1.VerdictBetter
 	case sum.serious == nil, isClearGain(removed, added):
@@ -119,6 +120,12 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		c.Message = describeGain(&c)
 	}
 	return c
+}
+
+// areAllUnselected reports whether there are entries, none of which the policy selects. An exploit matters under any policy.
+func areAllUnselected(entries []findings.Entry, filter policy.Filter) bool {
+	matters := func(e findings.Entry) bool { return e.Exploit != nil || filter.Matches(e) }
+	return len(entries) > 0 && !slices.ContainsFunc(entries, matters)
 }
 
 // countSevere returns the number of HIGH and CRITICAL vulnerabilities.

@@ -57,6 +57,14 @@ func TestVerdictsCompareIDs(t *testing.T) {
 	}
 }
 
+func TestAVersionThatFixesNothingRecordsWhetherItsAdditionsMatter(t *testing.T) {
+	const unchanged = "A/CRITICAL/ssl KEV1/HIGH/curl B/HIGH/zlib "
+	for added, want := range map[string]bool{"": false, "N/LOW/x M/MEDIUM/x": true, "N/LOW/x M/HIGH/x": false, "KEV2/LOW/x": false} {
+		c := newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "2"}, newReport("alpine", unchanged+added))
+		NewWithT(t).Expect(c.AddsOnlyUnselected).To(Equal(want), added)
+	}
+}
+
 func TestAnUnreadableOrUnscannedImageIsUnknown(t *testing.T) {
 	partial := newReport("alpine", "")
 	partial.IsPartial = true

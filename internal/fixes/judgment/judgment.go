@@ -8,6 +8,8 @@
 //	Note   puts the part that one ImageUpdate may know into its status
 //	Read   returns the stored part with its Rule, which has all that an output prints
 //
+// The absence of an objection is no evidence, so a pull request is ready only at its JudgedCommit.
+//
 // To add an objection, add its name to the API and a rule to the table.
 package judgment
 

@@ -32,7 +32,7 @@ func newUpdate(name string, changes ...change) *update {
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
 	u.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "1.2.0", Digest: "a", Verdict: candorv1alpha1.VerdictBetter}}
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{Others: []candorv1alpha1.OtherPullRequest{
-		{Number: 1, URL: url, Version: "1.2.0", PlaceHash: u.Name, FirstSeenTime: metav1.NewTime(noon.AddDate(0, 0, -1))},
+		{Number: 1, URL: url, Version: "1.2.0", PlaceHash: u.Name, Commit: "read", SingleUpdate: true, FirstSeenTime: metav1.NewTime(noon.AddDate(0, 0, -1))},
 	}}
 	for _, apply := range changes {
 		apply(u)
@@ -80,7 +80,7 @@ func fromCandor(u *update) {
 func stored(u *update) { storeWith(u) }
 
 func storeWith(u *update, siblings ...*update) {
-	*u.Status.PullRequest = Note(u, append(siblings, u), nil, noon)
+	*u.Status.PullRequest = Note(u, append(siblings, u), noon)
 }
 
 // cases has the situations for each objection.
@@ -127,17 +127,21 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		},
 		"NeedsCRDs":   {{withCRDs, young(1)}},
 		"TooNew":      {{young(1), declined}, {young(1), failed}, {young(1), obsolete}, {young(1), stored, unscanned}, {stored, young(1)}},
-		"NotScanned":  {{rejected, stored, obsolete, movedOn, seen(0)}, {unscanned, obsolete}},
 		"Declined":    {{declined, tradeOff}, {declined, obsolete}},
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},
 		"None": {
 			{},
 			{unscanned, seen(60)},
+			{rejected, stored, obsolete, movedOn, seen(0)},
 			{failed, seen(0)},
 			{seen(0), stored, unscanned},
 			{rejected, major, declined, unread},
 			{rejected, stored, better},
+			{rejected, removesNone, addsOne, func(u *update) { candidate(u).AddsOnlyUnselected = true }},
+			{rejected, removesNone, func(u *update) { candidate(u).Added = &candorv1alpha1.VulnerabilitySet{} }},
+			{tradeOff, stored, movedOn},
+			{pinned, failed, func(u *update) { candidate(u).Digest, candidate(u).Reason = "none", "Unavailable" }},
 			{young(1), urgent, stored, unscanned},
 		},
 	}
@@ -216,14 +220,12 @@ func TestAReaderGetsTheStoredJudgmentUnlessItsOwnImageIsWorse(t *testing.T) {
 }
 
 func TestOnlyACurrentJudgmentAdvisesAMerge(t *testing.T) {
-	followed := func(u *update) { u.Status.PullRequest.State = "" }
-
 	for name, changes := range map[string][]change{
 		"none is stored":          {},
 		"none for a trade-off":    {tradeOff},
 		"none for a major update": {major},
 		"none for Candor's own":   {fromCandor},
-		"none for a release":      {fromCandor, followed},
+		"none for a release":      {fromCandor, following},
 		"another version":         {stored, movedOn},
 		"another digest":          {stored, func(u *update) { other(u).Digest = "a" }},
 		"a later trade-off":       {stored, tradeOff},

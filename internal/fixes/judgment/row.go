@@ -108,7 +108,7 @@ func rowOfOther(u *candorv1alpha1.ImageUpdate, other candorv1alpha1.OtherPullReq
 func (r *Row) findScanObjection() candorv1alpha1.Objection {
 	c := r.scanned()
 	removesNothing := c.Removed != nil && c.Removed.Total == 0
-	addsNothing := c.Added == nil || c.Added.Total == 0
+	addsNothing := c.Added == nil || c.Added.Total == 0 || c.AddsOnlyUnselected
 
 	switch {
 	case r.IsScanned && imageupdate.IsUnpublished(c):

@@ -13,7 +13,7 @@ type Effect string
 
 // Effects of a Rule.
 const (
-	// Allow means that a program may merge the pull request.
+	// Allow means that nothing speaks against a merge. A program may merge only if that is so after WithCaveat.
 	Allow Effect = "Allow"
 	// Review means that a person must decide, or correct something first.
 	Review Effect = "Review"
@@ -24,6 +24,9 @@ const (
 	// Reject means that the version itself is harmful.
 	Reject Effect = "Reject"
 )
+
+// ReasonOtherChanges means that a pull request may change more than the update that Candor has had scanned.
+const ReasonOtherChanges = "OtherChanges"
 
 // ForbidsMerge reports whether not even a person should merge the pull request now.
 func (e Effect) ForbidsMerge() bool { return e != Allow && e != Review }
@@ -124,15 +127,6 @@ var rules = []Rule{
 		step:    phrase(doNotMerge, " before Candor has checked it again"),
 	},
 	{
-		Objection: candorv1alpha1.ObjectionNotScanned, Effect: Review, Reason: string(candorv1alpha1.ObjectionNotScanned),
-		applies: func(r *Row) bool {
-			return r.IsObsolete() && r.isSetByOthers() && r.scan == "" && r.scanned().Verdict == ""
-		},
-		step:    phrase("Review", ", whose version Candor has not scanned"),
-		Fact:    "was not scanned",
-		Comment: "Do not merge this pull request until you have checked {update}. Candor no longer scans that image, because it has no Findings.",
-	},
-	{
 		Objection: candorv1alpha1.ObjectionDeclined, Effect: Review, Reason: candorv1alpha1.ReasonPullRequestDeclined,
 		applies: (*Row).IsDeclined,
 		step:    phrase("Candor does not recommend", ", because a user has closed or reverted an earlier pull request for that version"),
@@ -152,6 +146,11 @@ var rules = []Rule{
 		step:    describeMajorUpdate,
 		Fact:    "is a major update",
 		Comment: "Read the release notes of {update} before you merge this pull request.",
+	},
+	{
+		Effect: Review, Reason: ReasonOtherChanges,
+		applies: (*Row).mayChangeMore,
+		step:    phrase("Review the other changes in", " before you merge it"),
 	},
 	{
 		Effect:  Review,

@@ -18,9 +18,8 @@ import (
 // maxCause is the maximum length of a stored judgment's cause.
 const maxCause = 400
 
-// Note returns u's status.pullRequest with the judgment on each of its pull requests. updates includes u. awaited has the URLs of the pull
-// requests for which another ImageUpdate's row is about to follow.
-func Note(u *candorv1alpha1.ImageUpdate, updates []*candorv1alpha1.ImageUpdate, awaited []string, now time.Time) candorv1alpha1.PullRequestStatus {
+// Note returns u's status.pullRequest with the judgment on each of its pull requests. updates includes u.
+func Note(u *candorv1alpha1.ImageUpdate, updates []*candorv1alpha1.ImageUpdate, now time.Time) candorv1alpha1.PullRequestStatus {
 	pr := *u.Status.PullRequest
 	pr.Judgments = nil
 	pr.Others = slices.Clone(pr.Others)
@@ -32,11 +31,7 @@ func Note(u *candorv1alpha1.ImageUpdate, updates []*candorv1alpha1.ImageUpdate, 
 			continue
 		}
 
-		stored := j.viewOf(own)
-		if j[0].Effect == Allow && slices.Contains(awaited, url) {
-			stored.Objection = candorv1alpha1.ObjectionOtherUpdate
-		}
-		pr.Judgments = append(pr.Judgments, stored)
+		pr.Judgments = append(pr.Judgments, j.viewOf(own))
 
 		if i := slices.Index(pr.Others, own.Other); i >= 0 && own.scan != "" {
 			pr.Others[i].Harmful = own.Effect == Reject || j[0].IsGraverThan(own)
@@ -92,7 +87,9 @@ func ReadRecorded(u *candorv1alpha1.ImageUpdate) *Row {
 // ignores conflicts and checks, which the Git server itself shows.
 func ReadState(u *candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdateState {
 	r := ReadRecorded(u)
-	if r.Effect == Allow && r.WithCaveat().IsWarning() {
+	whole := r.WithCaveat()
+	isUnsafe := whole.IsWarning() || whole.mayChangeMore()
+	if r.Effect == Allow && isUnsafe {
 		return ""
 	}
 	return r.State
@@ -102,10 +99,12 @@ func ReadState(u *candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdateState {
 func (r Row) WithCaveat() *Row {
 	r.record = ptr.Deref(r.Update.Status.PullRequest, candorv1alpha1.PullRequestStatus{})
 
-	rank := slices.IndexFunc(rules[:r.rank], func(rule Rule) bool { return rule.Objection == "" && rule.applies(&r) })
-	if rank >= 0 {
-		r.setRule(rank)
-		r.Cause = ""
+	for rank, rule := range rules[:r.rank] {
+		if rule.Objection == "" && rule.applies(&r) {
+			r.setRule(rank)
+			r.Cause = ""
+			break
+		}
 	}
 	return &r
 }
@@ -123,7 +122,7 @@ func (r *Row) read() *Row {
 	r.isOutdated = r.stored.Objection == "" || !isForSameImage || r.findRank() < rank
 	r.hasUnknownObjection = rank < 0
 
-	needsGraverWarning := r.isOutdated && r.findRank() < rank
+	needsGraverWarning := r.findRank() < rank
 	if needsGraverWarning || r.hasUnknownObjection {
 		return r.decide()
 	}

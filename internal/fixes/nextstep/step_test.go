@@ -27,7 +27,7 @@ func parseUpdate(t *testing.T, status string) *candorv1alpha1.ImageUpdate {
 // addJudgments acts as the pullrequest controller, unless the status has judgments.
 func addJudgments(u *candorv1alpha1.ImageUpdate) {
 	if pr := u.Status.PullRequest; pr != nil && pr.Judgments == nil {
-		pr.Judgments = judgment.Note(u, []*candorv1alpha1.ImageUpdate{u}, nil, noon).Judgments
+		pr.Judgments = judgment.Note(u, []*candorv1alpha1.ImageUpdate{u}, noon).Judgments
 	}
 }
 
@@ -113,7 +113,8 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 func TestAStepLinksTheOtherPullRequests(t *testing.T) {
 	const candidates = "candidates: [{tag: v3, verdict: Better}, {tag: v4, verdict: Rejected, added: {total: 1, top: [{id: CVE-1, severity: HIGH}]}}], "
 	g, u := NewWithT(t), parseUpdate(t, candidates+"pullRequest: {state: Open, external: true, url: FIX, tag: v3, others: ["+
-		"{number: 1, url: FIX, version: v3, placeHash: p}, {number: 2, url: BAD, version: v4, placeHash: p}, {number: 3, url: ELSEWHERE, version: v4}]}")
+		"{number: 1, url: FIX, version: v3, placeHash: p, commit: c, singleUpdate: true}, "+
+		"{number: 2, url: BAD, version: v4, placeHash: p}, {number: 3, url: ELSEWHERE, version: v4}]}")
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
 	step := Of(u)
 	g.Expect(step).To(And(HaveField("State", Ready), HaveField("Candidate.Tag", "v3")))

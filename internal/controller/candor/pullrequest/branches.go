@@ -77,7 +77,8 @@ func (c *check) checkOtherBranches(ctx context.Context) error {
 	return nil
 }
 
-// findReopened searches for an open pull request whose tag was declined.
+// findReopened searches for an open pull request whose tag was declined. It also returns to a closed one that has become the fix for an
+// exploit, so that the next step can link it.
 func (c *check) findReopened(ctx context.Context) error {
 	c.hasSearchedReopened = true
 	for _, declined := range gitops.WatchedTags(c.record) {
@@ -87,7 +88,7 @@ func (c *check) findReopened(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if pull != nil && pull.State == forge.Open {
+		if pull != nil && gitops.IsWorthAdopting(c.update, c.record, pull, declined) {
 			c.reopened = &gitops.Record{
 				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
 				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]),
@@ -98,7 +99,7 @@ func (c *check) findReopened(ctx context.Context) error {
 	return nil
 }
 
-// compareOpen sets c.fit for the open pull request.
+// compareOpen sets c.fit for the open pull request. After a user's commit, it also checks whether the edit is still the only change.
 func (c *check) compareOpen(ctx context.Context) error {
 	switch c.record.Ownership() {
 	case candorv1alpha1.OwnPullRequest:
@@ -106,10 +107,21 @@ func (c *check) compareOpen(ctx context.Context) error {
 	case candorv1alpha1.SharedPullRequest: // its holder revises it if the tag is pushed again
 		c.record.Digest = c.update.Status.Offer().Digest
 	}
+
+	if c.record.JudgedCommit == "" {
+		isSingleUpdate, err := changesOnly(ctx, c.git, c.pull, c.edit.Places, gitops.ScannedImage(c.facts()))
+		if err != nil {
+			return err
+		}
+		if isSingleUpdate {
+			c.record.JudgedCommit = c.pull.Commit
+		}
+	}
+
 	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == gitops.Fits {
 		return err
 	}
-	switch isSet, err := c.setsVersion(ctx, c.pull.Commit, gitops.ScannedImage(c.facts())); {
+	switch isSet, err := setsVersion(ctx, c.git.TreeAt(c.pull.Commit), c.edit.Places, gitops.ScannedImage(c.facts())); {
 	case err != nil:
 		return c.git.Explain("read branch "+c.record.Branch, err)
 	case !isSet:

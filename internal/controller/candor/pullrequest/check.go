@@ -36,7 +36,6 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
-	awaited  []string
 	siblings []*candorv1alpha1.ImageUpdate
 	open     *openList
 	// isPullListed is true if pull is from open.
@@ -60,7 +59,6 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	result, err := c.performSteps(ctx)
 	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
 		result = gitops.Fail(c.facts(), failure)
-		c.retryWake(failure)
 	} else if err != nil {
 		return nil, err
 	}
@@ -103,7 +101,7 @@ func (c *check) facts() gitops.Facts {
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
-		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Awaited: c.awaited,
+		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Cluster: c.Cluster,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result
@@ -210,6 +208,9 @@ func (c *check) search(ctx context.Context) error {
 	if c.record.State == "" && found.Outcome == manifest.Found {
 		c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, found.Places[0])
 		c.inheritDeclines()
+	}
+	if c.record.IsOpen() {
+		c.record.Verified = found.IsVerified
 	}
 	c.recordBase()
 	return nil

@@ -83,7 +83,7 @@ type Reconciler struct {
 	lastQueue atomic.Pointer[gitops.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
-	// woken has a *wake for each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
+	// woken has the key of each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
 	woken     sync.Map
 	requests  requestQueue
 	editsOnce sync.Once
@@ -128,7 +128,7 @@ func (in inputs) hash() string {
 	}
 	proposed := string(imageupdate.KindOf(in.update)) // after the first search for candidates, Candor looks for other pull requests
 	if p := gitops.Proposal(in.update); p != nil {
-		proposed = gitops.Identify(p) + string(p.Verdict)
+		proposed = gitops.Identify(p) + string(p.Verdict) + p.Urgency.ExploitsHash // an exploit ends the wait for a group
 	}
 	u, o := in.update, in.operating.Spec
 	return gitops.Hash(
@@ -147,20 +147,12 @@ func (c *check) hashWithScan() string {
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	pending := r.findWake(request.NamespacedName)
-	isWoken := pending != nil && !pending.retryTime.After(r.Clock.Now())
+	_, isWoken := r.woken.LoadAndDelete(request.NamespacedName)
 	result, err := r.checkIfDue(ctx, request, isWoken)
-	if err != nil {
-		return ctrl.Result{}, err
+	if err != nil && isWoken {
+		r.woken.Store(request.NamespacedName, true)
 	}
-
-	if isWoken {
-		r.woken.CompareAndDelete(request.NamespacedName, pending)
-	}
-	if next := r.findWake(request.NamespacedName); next != nil {
-		result.RequeueAfter = lifecycle.Earliest(result.RequeueAfter, lifecycle.UntilTime(next.retryTime, r.Clock.Now()))
-	}
-	return result, nil
+	return result, err
 }
 
 func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWoken bool) (ctrl.Result, error) {
@@ -213,8 +205,6 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 func (c *check) requeue() ctrl.Result {
 	after := lifecycle.UntilTime(c.record.NextCheckTime.Time, c.Clock.Now())
 	switch wait := c.record.Wait; {
-	case len(c.awaited) > 0:
-		after = min(after, queueRecheck)
 	case wait == nil:
 	case wait.Reason == candorv1alpha1.WaitMoreUrgent, !wait.ResetTime.IsZero():
 		after = min(after, queueRecheck)

@@ -115,7 +115,7 @@ func (c *check) declinesNothing(ctx context.Context, pull *forge.PullRequest) (b
 	return gitops.DeclinesNothing(pull, comments), nil
 }
 
-// confirmOthers records the version that each new or changed pull request sets where Candor would set it.
+// confirmOthers records the version that each new or changed pull request sets where Candor would set it, and whether it changes more.
 func (c *check) confirmOthers(ctx context.Context) error {
 	for other := gitops.FindUnconfirmed(c.facts()); other != nil; other = gitops.FindUnconfirmed(c.facts()) {
 		pull := c.open.find(other.Number)
@@ -127,7 +127,14 @@ func (c *check) confirmOthers(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		isSingleUpdate, err := changesOnly(ctx, c.git, pull, c.edit.Places, image)
+		if err != nil {
+			return err
+		}
+
 		*other = gitops.WithVersion(*other, image.Tag, image.Digest, c.Clock.Now())
+		other.Commit = pull.Commit
+		other.SingleUpdate = isSingleUpdate
 		other.PlaceHash = ""
 		if image.Tag != "" {
 			other.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
@@ -151,6 +158,10 @@ func (c *check) findVersion(ctx context.Context, pull *forge.PullRequest, versio
 }
 
 func (c *check) guessVersion(ctx context.Context, pull *forge.PullRequest, versions []string) (manifest.Image, error) {
+	if pull.Commit == "" { // the server is still preparing the pull request
+		return manifest.Image{}, nil
+	}
+
 	var newDigests []string
 	for _, place := range c.edit.Places {
 		content, err := c.git.TreeAt(pull.Commit).Find(ctx, place.File)
@@ -165,25 +176,13 @@ func (c *check) guessVersion(ctx context.Context, pull *forge.PullRequest, versi
 		}
 	}
 	for _, guess := range gitops.ListGuesses(c.facts(), versions, newDigests) {
-		if isSet, err := c.setsVersion(ctx, pull.Commit, guess); err != nil {
+		if isSet, err := setsVersion(ctx, c.git.TreeAt(pull.Commit), c.edit.Places, guess); err != nil {
 			return manifest.Image{}, err
 		} else if isSet {
 			return guess, nil
 		}
 	}
 	return manifest.Image{}, nil
-}
-
-// setsVersion reports whether a commit has an image's version in all places of the edit.
-func (c *check) setsVersion(ctx context.Context, commit string, image manifest.Image) (bool, error) {
-	tree := c.git.TreeAt(commit)
-	for _, place := range c.edit.Places {
-		content, err := tree.Find(ctx, place.File)
-		if err != nil || !place.IsSetTo(content, image) {
-			return false, err
-		}
-	}
-	return true, nil
 }
 
 // link records the other pull request that is the fix. If Candor was first, even for another ImageUpdate, its own pull request stays.

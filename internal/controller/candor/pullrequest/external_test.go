@@ -19,14 +19,17 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
+// webWith returns web.yaml with another version, and with the same line endings.
+func webWith(version string) string { return strings.Replace(files["web.yaml"], "1.0.0", version, 1) }
+
 func (f *fixture) openExternal(tag string) {
-	f.git.Open("renovate/web", "Update web to v"+tag, map[string]string{"web.yaml": deployment("web", "web:"+tag)})
+	f.git.Open("renovate/web", "Update web to v"+tag, map[string]string{"web.yaml": webWith(tag)})
 }
 
 // moveExternal acts as Renovate does for a newer version: it keeps the branch, and changes the title.
 func (f *fixture) moveExternal(number int64, value string) {
 	tag, _, _ := strings.Cut(value, "@")
-	f.git.Commit("renovate/web", map[string]string{"web.yaml": deployment("web", "web:"+value)})
+	f.git.Commit("renovate/web", map[string]string{"web.yaml": webWith(value)})
 	f.git.Edit(number, func(p *gitserver.PullRequest) { p.Title = "Update web to v" + tag })
 }
 
@@ -201,7 +204,7 @@ func TestAGroupWithARejectedImageIsNoFixForTheOthers(t *testing.T) {
 	f.judge(db, imageupdate.WithoutVerdict(rejected("1.0.6")))
 	f.expect(db, poll, "NoProposal")
 	f.expect(web, 0, "PullRequestOpen")
-	f.expectComments(1, "Review and merge", "has rejected `db 1.0.6`")
+	f.expectComments(1, "Review all changes", "has rejected `db 1.0.6`")
 }
 
 func TestAUsersRefusalCountsEvenIfCandorNeverSawThePullRequest(t *testing.T) {

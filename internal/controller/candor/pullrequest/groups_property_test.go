@@ -46,7 +46,20 @@ type groupSimulation struct {
 	images  []*groupImage
 	updates []*candorv1alpha1.ImageUpdate
 	tags    int
+	// ready counts the times that an output has called the pull request ready.
+	ready int
+	// hidden is a key of hiddenChanges, or empty.
+	hidden string
 }
+
+// hiddenChanges has the changes that no ImageUpdate covers, and that the pull request's text does not name.
+var hiddenChanges = map[string]struct{ file, from, to string }{
+	"an image without Findings":  {"clean.yaml", "clean:1.0.0", "clean:1.0.1"},
+	"another cluster's image":    {"west.txt", "web:1.0.0", "web:1.1.0"},
+	"a setting beside the image": {"db.yaml", "    spec:\n", "    spec:\n      hostPID: true\n"},
+}
+
+var hiddenFiles = map[string]string{"clean.yaml": deployment("clean", "clean:1.0.0"), "west.txt": "image: web:1.0.0\n"}
 
 func (s *groupSimulation) newTag(format string) string {
 	s.tags++
@@ -59,6 +72,27 @@ func (s *groupSimulation) push() {
 		images = append(images, image.name+":"+cmp.Or(image.inGroup, image.inGit))
 	}
 	s.pushGroup(1, images...)
+
+	s.git.Commit("renovate/all", hiddenFiles)
+	if change, isSet := hiddenChanges[s.hidden]; isSet {
+		content := strings.Replace(s.git.File("renovate/all", change.file), change.from, change.to, 1)
+		s.git.Commit("renovate/all", map[string]string{change.file: content})
+	}
+}
+
+// changeHidden adds or removes a hidden change.
+func (s *groupSimulation) changeHidden() {
+	if s.hidden == "" {
+		s.hidden = slices.Sorted(maps.Keys(hiddenChanges))[s.random.IntN(len(hiddenChanges))]
+	} else {
+		s.hidden = ""
+	}
+	s.push()
+}
+
+func (s *groupSimulation) isSingleUpdate() bool {
+	updated := slices.DeleteFunc(slices.Clone(s.images), func(image *groupImage) bool { return image.inGroup == "" })
+	return len(updated) == 1 && s.hidden == ""
 }
 
 func (s *groupSimulation) setInGit(image *groupImage, tag string) {
@@ -192,7 +226,16 @@ func (s *groupSimulation) verify() {
 			storesObjection := stored.Objection != candorv1alpha1.ObjectionNone
 			s.Expect(storesObjection).To(Equal(hasObjection), "%s has %+v", u.Name, stored)
 		}
-		if step := nextstep.Of(u); hasObjection && step.PullRequest == url {
+
+		step := nextstep.Of(u)
+		if step.PullRequest != url {
+			continue
+		}
+		if step.State == nextstep.Ready {
+			s.ready++
+			s.expectReady(u, 1)
+		}
+		if hasObjection || !s.isSingleUpdate() {
 			s.Expect(step.State).NotTo(Equal(nextstep.Ready))
 			s.Expect(nextstep.SummarizeState(u, "")).NotTo(Equal(candorv1alpha1.UpdatePullRequestOpen))
 			s.Expect(gitops.EventReason(u, gitops.Condition(u).Reason)).NotTo(Equal(candorv1alpha1.ReasonPullRequestOpen))
@@ -200,14 +243,15 @@ func (s *groupSimulation) verify() {
 	}
 }
 
-func newGroupSimulation(t *testing.T, seed uint64) *groupSimulation {
+func newGroupSimulation(t *testing.T, seed uint64, names ...string) *groupSimulation {
 	s := &groupSimulation{fixture: newFixture(t), random: rand.New(rand.NewPCG(seed, 0))}
 	s.edits = newEdits()
 	s.running = s.newReconciler()
 	s.addNamespace("bank")
+	s.git.Commit("main", hiddenFiles)
 	s.git.Commit("main", map[string]string{"api.yaml": deployment("api", "api:1.0.0")})
 
-	for _, name := range []string{"shop/web", "shop/db", "bank/api"} {
+	for _, name := range names {
 		image := &groupImage{running: "1.0.0", inGit: "1.0.0", releases: map[string]candorv1alpha1.Candidate{}, reverted: sets.New[string]()}
 		image.namespace, image.name, _ = strings.Cut(name, "/")
 		image.inGroup = s.newTag("1.%d.0")
@@ -227,7 +271,7 @@ func TestNoOutputSaysToMergeAGroupWithAnObjection(t *testing.T) {
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			s := newGroupSimulation(t, seed)
+			s := newGroupSimulation(t, seed, "shop/web", "shop/db", "bank/api")
 			for range 25 {
 				image := s.images[s.random.IntN(len(s.images))]
 				events := s.listEvents(image)
@@ -248,6 +292,33 @@ func TestNoOutputSaysToMergeAGroupWithAnObjection(t *testing.T) {
 
 			comments := s.git.PullRequests()[0].Comments
 			s.Expect(slices.Compact(slices.Clone(comments))).To(HaveLen(len(comments)), "Candor has repeated a comment")
+		})
+	}
+}
+
+func TestAChangeThatCandorCannotSeeIsNeverReady(t *testing.T) {
+	seeds := uint64(6)
+	if testing.Short() {
+		seeds = 1
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			s := newGroupSimulation(t, seed, "shop/db")
+			image := s.images[0]
+
+			for range 25 {
+				events := []func(){s.changeHidden, s.changeHidden, s.push, func() {
+					image.inGroup = s.newTag("1.%d.0")
+					image.releases[image.inGroup] = better(image.inGroup, 1)
+					s.push()
+				}}
+				events[s.random.IntN(len(events))]()
+
+				s.run(day)
+				t.Logf("%s with %q", image.inGroup, s.hidden)
+				s.verify()
+			}
+			s.Expect(s.ready).To(BeNumerically(">", 0), "the update alone must be ready")
 		})
 	}
 }

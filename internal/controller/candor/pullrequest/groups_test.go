@@ -6,7 +6,6 @@ package pullrequest
 import (
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -27,10 +26,14 @@ func (ignoredRequests) Add(reconcile.Request) {}
 
 // pushGroup opens or changes another tool's pull request, so that it names only the given images, such as "web:1.2.0".
 func (f *fixture) pushGroup(number int64, images ...string) {
-	content := map[string]string{"pushed.txt": f.clock.Now().String()}
+	content := map[string]string{}
 	for _, image := range images {
 		name, _, _ := strings.Cut(image, ":")
 		content[name+".yaml"] = deployment(name, image)
+	}
+
+	if web, isSet := content["web.yaml"]; isSet {
+		content["web.yaml"] = strings.ReplaceAll(web, "\n", "\r\n") // as in files
 	}
 
 	if int(number) > len(f.git.PullRequests()) {
@@ -90,12 +93,8 @@ func TestARejectionLastsWhileTheGroupSetsTheVersion(t *testing.T) {
 	t.Log("and the next release needs a person")
 	f.pushGroup(1, "web:1.2.0", "db:1.2.1")
 	f.settle(poll, db, web)
-	f.Expect(nextstep.Of(web).Describe(f.clock.Now())).To(ContainSubstring("because db 1.2.1 was not scanned."))
-
-	f.pushGroup(1, "web:1.2.0")
-	f.settle(poll, db, web)
-	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
-	f.Expect(f.git.PullRequests()[0].Comments[len(comments):]).To(HaveExactElements(ContainSubstring("checked `db 1.2.1`"), HavePrefix("**Review and merge")))
+	f.expectReview(web)
+	f.Expect(f.git.PullRequests()[0].Comments[len(comments):]).To(HaveExactElements(HavePrefix("**Review all changes")))
 	f.Expect(db.Status.PullRequest.Judgments).To(BeEmpty())
 }
 
@@ -134,9 +133,9 @@ func TestAGroupOfEightGetsOneCommentForEachJudgment(t *testing.T) {
 	t.Log("although only one image is due for a check")
 	f.pushGroup(1, images...)
 	f.settle(time.Hour, updates[0])
-	f.Expect(nextstep.Of(updates[0]).State).To(Equal(nextstep.Waiting), "the other images have not seen the group")
+	f.expectReview(updates[0])
 	f.settle(0, updates...)
-	f.Expect(nextstep.Of(updates[0]).State).To(Equal(nextstep.Ready))
+	f.expectReview(updates[0])
 	f.expectComments(1, "| `app7 1.2.0` | None |")
 
 	images[3] = "app3:1.2.1"
@@ -146,89 +145,7 @@ func TestAGroupOfEightGetsOneCommentForEachJudgment(t *testing.T) {
 	f.settle(0, updates...)
 	f.judge(updates[3], better("1.2.1", 0))
 	f.settle(3*day, updates...)
-	f.expectComments(1, "Review and merge", "when `app3 1.2.1` reaches the minimum age", "Review and merge")
-}
-
-func TestAGroupWaitsForAnImageThatWasNeverCheckedInGit(t *testing.T) {
-	for name, prepare := range map[string]func(*fixture, *candorv1alpha1.ImageUpdate){
-		"before its first reconciliation":   func(*fixture, *candorv1alpha1.ImageUpdate) {},
-		"before its search in the registry": func(f *fixture, db *candorv1alpha1.ImageUpdate) { f.settle(0, db) },
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			f.openGroup()
-			web := f.addSearched("shop", "web", better("1.0.5", 0))
-			db := f.addUpdate("shop", "db")
-			f.propose(db, "")
-			prepare(f, db)
-
-			for range 2 { // a restart loses the wake
-				f.running = f.newReconciler()
-				f.settle(0, web)
-				f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Waiting))
-			}
-
-			f.settle(0, db, web)
-			f.Expect(nextstep.Of(web).Message).To(ContainSubstring("db 1.0.6 awaits its scan"))
-			f.expectComments(1)
-
-			f.judge(db, rejected("1.0.6"))
-			f.settle(0, db, web)
-			f.expectComments(1, "Candor has rejected `db 1.0.6`")
-		})
-	}
-}
-
-func TestAGroupWaitsWhileTheGitServerFailsForOneOfItsImages(t *testing.T) {
-	for failures, want := range map[int]string{1: "db 1.0.6 awaits its scan", maxWakeRetries + 1: "Review and merge"} {
-		t.Run(want, func(t *testing.T) {
-			f := newFixture(t)
-			f.running = f.newReconciler()
-			f.openGroup()
-			web := f.addSearched("shop", "web", better("1.0.5", 0))
-			db := f.addUpdate("shop", "db")
-			f.propose(db, "")
-
-			for range failures {
-				f.settle(0, web)
-				f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Waiting))
-
-				f.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
-				f.settle(poll, db)
-				requests := f.git.Requests()
-				f.settle(time.Second, db)
-				f.Expect(f.git.Requests()).To(Equal(requests))
-				f.git.Intercept(nil)
-			}
-
-			f.settle(poll, web, db)
-			f.Expect(nextstep.Of(web).Message).To(ContainSubstring(want))
-		})
-	}
-}
-
-func TestAGroupDoesNotWaitForAnImageThatCandorCannotFindInItsRepository(t *testing.T) {
-	for name, change := range map[string]func(*candorv1alpha1.SignalPolicySpec){
-		"no pull requests": func(s *candorv1alpha1.SignalPolicySpec) { s.Fixes.Mode = candorv1alpha1.FixModeSuggest },
-		"no repository":    func(s *candorv1alpha1.SignalPolicySpec) { s.GitOpsRepo = nil },
-		"another branch":   func(s *candorv1alpha1.SignalPolicySpec) { s.GitOpsRepo.BaseBranch = "renovate/all" },
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			f.running = f.newReconciler()
-			f.openGroup()
-			policy := f.addNamespace("bank")
-			f.edit(policy, func() { change(&policy.Spec) })
-			web := f.addSearched("shop", "web", better("1.0.5", 0))
-			db := f.addUpdate("bank", "db")
-			f.propose(db, "")
-
-			f.settle(0, web, db)
-			f.settle(poll, web)
-			f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
-			f.expectComments(1, "Review and merge")
-		})
-	}
+	f.expectComments(1, "Review all", "when `app3 1.2.1` reaches the minimum age", "Review all")
 }
 
 func TestAGroupRevealsNothingThatANamespaceKeepsToItself(t *testing.T) {

@@ -68,7 +68,7 @@ func TestAnObjectionToOneImageHoldsForItsGroup(t *testing.T) {
 		f.reconcile(db, 0)
 		f.reconcile(web, 0)
 		f.Expect(nextstep.Of(web).Others).To(ConsistOf(HaveField("IsWarning", false)))
-		f.Expect(nextstep.Of(db).State).To(Equal(nextstep.Ready))
+		f.expectReview(db)
 	}
 }
 
@@ -105,7 +105,7 @@ func TestAGroupWaitsForTheVerdictOnEachImage(t *testing.T) {
 	f.expect(db, 0, "PullRequestOpen")
 	f.Expect(judgment.ListChangedRows(unjudged, db, f.clock.Now())).To(ContainElement(web.Status.PullRequest.URL))
 	f.expect(web, 0, "PullRequestOpen")
-	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
+	f.expectReview(web)
 	f.expectStates("open")
 }
 

@@ -112,6 +112,10 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 		}
 	}
 	c.pull = pull
+	if hasNewCommit := c.record.Checks != nil && c.record.Checks.Commit != pull.Commit; hasNewCommit && !c.isOwn() {
+		c.base.IsUnchanged = false
+	}
+	c.record = gitops.ObserveCommit(c.record, pull.Commit)
 	c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
 	c.record.Draft = pull.IsDraft && pull.State == forge.Open
 	if p := gitops.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
@@ -164,6 +168,7 @@ func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
 	c.record = gitops.Forget(c.record)
 	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
 	c.record.ScanHash = gitops.ScanHash(candidate)
+	c.record.Verified = c.edit.IsVerified
 	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 	c.recordBase()
 }

@@ -10,6 +10,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -45,11 +46,13 @@ func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) e
 		c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
 		c.record.URL, c.record.Caveat, c.record.Draft = pr.URL, pr.Caveat, pr.Draft
 		c.record.Shared = true
+		c.record.JudgedCommit = judgment.JudgedCommit(pr)
 		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
 			"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, holder.Name)
 	}
 	c.recordOther(candidate, pr.Branch)
 	c.record.Shared, c.record.Number = true, pr.Number
+	c.record.JudgedCommit = judgment.JudgedCommit(pr)
 	if err := c.refresh(ctx); err != nil {
 		return err
 	}

@@ -1,0 +1,35 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package judgment
+
+import (
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// JudgedCommit returns the commit at which the pull request that a status describes changes nothing but the update. The result is empty if
+// Candor has no such evidence. pr can be nil.
+func JudgedCommit(pr *candorv1alpha1.PullRequestStatus) string {
+	if !isRecordedOpen(pr) {
+		return ""
+	}
+
+	switch pr.Ownership() {
+	case candorv1alpha1.OwnPullRequest:
+		return pr.Commit
+	case candorv1alpha1.ExternalPullRequest:
+		for _, other := range pr.Others {
+			if other.URL == pr.URL && other.IsConfirmed() && other.SingleUpdate {
+				return other.Commit
+			}
+		}
+		return ""
+	default:
+		return pr.JudgedCommit
+	}
+}
+
+// mayChangeMore reports whether the recorded pull request may have changes that Candor has neither made nor had scanned.
+func (r *Row) mayChangeMore() bool {
+	return r.record.Ownership() != candorv1alpha1.OwnPullRequest && JudgedCommit(&r.record) == ""
+}
