@@ -54,7 +54,8 @@ func isSentByID(f *candorv1alpha1.Finding) bool {
 	return class == findings.ClassVulnerability || class == findings.ClassCheck
 }
 
-// judgeByID decides whether f's IDs must be compared with the sink's other Findings.
+// judgeByID decides whether anything has happened to f's vulnerabilities or failed checks. That is not yet a reason for a message, because
+// the channel may know the same CVE from another workload. dueNews makes that comparison.
 func (c chatPlanner) judgeByID(f tracked) verdict {
 	v := c.combine(f, c.judgeState(f), c.judgeHistory(f))
 	if v.event == nil {
@@ -69,7 +70,8 @@ func (c chatPlanner) judgeByID(f tracked) verdict {
 	return v
 }
 
-// judgeHistory is like judgeEntries, but the events about a Finding also stand for those changes to its IDs.
+// judgeHistory returns the most important change to f's IDs since the channel's last message about f. A team that subscribes to Escalated
+// or Exploited expects to read about the CVE that is the cause, so it need not subscribe to NewEntries as well.
 func (c chatPlanner) judgeHistory(f tracked) entryChange {
 	since := c.entriesNotifiedUntil(f)
 	receivesGains := c.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated, candorv1alpha1.EventExploited)
@@ -82,9 +84,9 @@ func (c chatPlanner) judgeHistory(f tracked) entryChange {
 		return entryChange{candorv1alpha1.EventFixAvailable, since, latest.fixPublished}
 	case latest.fixed.After(since) && c.receivesFixAt(f.Finding, latest.fixed):
 		return entryChange{candorv1alpha1.EventEntriesFixed, since, latest.fixed}
-	case hidden.After(since) && c.subscribesTo(candorv1alpha1.EventExploited):
+	case hidden.After(since) && c.subscribesTo(candorv1alpha1.EventExploited): // a suppressed CVE is now exploited
 		return entryChange{candorv1alpha1.EventNewEntries, since, hidden}
-	case bringsOlderIDs && c.subscribesTo(candorv1alpha1.EventNewEntries):
+	case bringsOlderIDs && c.subscribesTo(candorv1alpha1.EventNewEntries): // the CVEs are old, but the channel has never seen this workload
 		return entryChange{candorv1alpha1.EventNewEntries, since, f.Status.LastChangeTime.Time}
 	default:
 		return entryChange{}
@@ -100,7 +102,7 @@ func (c chatPlanner) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) b
 		return false
 	case f.Spec.Observed == candorv1alpha1.OutcomeResolved && fixed.Equal(EntriesTime(f)):
 		return true
-	default: // earlier versions announced no other fixes, so the sink's position can be months before them
+	default: // earlier versions did not announce partial fixes, and an upgrade must not send months of them
 		start := c.status.FixesStartTime.Time
 		if !isVulnerability(f) {
 			start = c.status.ChecksStartTime.Time
@@ -109,6 +111,8 @@ func (c chatPlanner) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) b
 	}
 }
 
+// judgeByFinding is for a problem that people read about for each workload, such as an exposed secret. A Job that runs again with the same
+// problem is no news, and neither is the end of that run.
 func (c chatPlanner) judgeByFinding(f tracked) verdict {
 	whole := c.judgeState(f)
 	if isInheritedAndGone(f.Finding) {
@@ -124,6 +128,7 @@ func (c chatPlanner) judgeByFinding(f tracked) verdict {
 	return v
 }
 
+// recordAhead returns what the channel knows about f before a message is sent, so that a failed delivery loses no change.
 func (c chatPlanner) recordAhead(f tracked) (record, bool) {
 	e := c.judge(f).event
 	if e != nil && isSentByID(f.Finding) && c.isNewToSink(f) {
@@ -134,7 +139,7 @@ func (c chatPlanner) recordAhead(f tracked) (record, bool) {
 
 func (chatPlanner) keepsStates() bool { return true }
 
-// setStartTimes sets the times from which the rules apply that earlier versions lacked.
+// setStartTimes records from when the channel is notified of fixes and failed checks, so that it receives none from before an upgrade.
 func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
 	if !isPast(c.status.FixesStartTime, c.now) {
 		status.FixesStartTime = metav1.NewTime(c.now)
@@ -166,6 +171,7 @@ func (c chatPlanner) addFirstMessage(p *Plan, list []*candorv1alpha1.Finding) {
 	}
 }
 
+// dueSummary waits for the first scans, so that a new channel gets one overview instead of a message for each workload.
 func (c chatPlanner) dueSummary(p *Plan, list []*candorv1alpha1.Finding) (Message, bool) {
 	if p.waits(c.summaryDelay(list)) || p.waits(c.firstScanDelay(list)) {
 		return Message{}, false
@@ -179,6 +185,7 @@ func (c chatPlanner) dueSummary(p *Plan, list []*candorv1alpha1.Finding) (Messag
 	return m, true
 }
 
+// addChanges collects the changes of one notification window, so that a rollout or a rescan causes one message.
 func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 	pending := c.pendingEvents(list, c.judge)
 	if p.waits(c.windowDelay(pending)) {
@@ -201,8 +208,8 @@ func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 	c.addNews(p, c.dueNews(byID, list), c.withDetails(p, byFinding))
 }
 
-// withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
-// list.
+// withoutInherited is for a workload that replaces an earlier one, such as the next run of a Job. The channel has read about the earlier
+// workload's problems, so the event keeps only what is different now.
 func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
 	known := e.known
 	switch {
@@ -225,7 +232,7 @@ func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {
 		return
 	}
-	if c.leavesChangesToDigest() && len(p.judged) > 0 { // as after an outage: the digest needs the deferrals that p stores
+	if c.leavesChangesToDigest() && len(p.judged) > 0 { // after an outage, the digest would lack the changes that are not stored yet
 		p.checkWithin(changingRecheck)
 		return
 	}

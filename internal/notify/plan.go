@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // Plan is what is due for a sink at one time.
@@ -19,6 +20,8 @@ type Plan struct {
 	Status candorv1alpha1.SinkStatus
 	// States holds the writes to Findings that need no message. Store them after the Messages, unless the sink is down.
 	States []FindingState
+	// KnownUpdates holds the updates to record without a message. Store them before the Status.
+	KnownUpdates []sinkformat.Update
 	// Wait is the time until the next check.
 	Wait time.Duration
 

@@ -6,9 +6,11 @@ package notify
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -30,35 +32,15 @@ func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
 		return
 	}
-	var pending []sinkformat.Update
-	oldest, delay := r.now, r.GroupingDelay
-	for i := range r.Updates {
-		u := r.viewOf(&r.Updates[i])
-		if u.Status.State == candorv1alpha1.UpdateScanning {
-			delay = maxScanDelay
-		}
-		if p := u.Status.Offer(); p == nil || !r.selectsProposal(p) || isNotified(u, r.Updates, r.key) {
-			continue
-		}
-		step := nextstep.Of(u)
-		isChat := sinkformat.FormatOf(r.Sink).IsChat
-		isUnsafe := u.Status.TradeOff != nil && !isChat // a program may deploy whatever it receives
-		isMerged := step.AwaitsRollout && isChat        // the digest has it if the rollout needs a person
-		if isUnsafe || isMerged || step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer()) {
-			continue
-		}
-		if step.Reason == candorv1alpha1.ReasonNoProposal { // the pull request follows, and no later message would have its link
-			delay = maxScanDelay
-		}
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
-			oldest = ready.LastTransitionTime.Time
-		}
-		pending = addUpdate(pending, newUpdate(u, step))
+	if sinkformat.FormatOf(r.Sink).IsChat && r.status.LinksStartTime.IsZero() && len(r.Updates) > 0 {
+		plan.Status.LinksStartTime = metav1.NewTime(r.now)
 	}
+
+	pending, wait := r.listPendingUpdates(plan)
 	if len(pending) == 0 {
 		return
 	}
-	if wait := timeRemaining(oldest, delay, r.now); wait > 0 {
+	if wait > 0 {
 		plan.checkWithin(min(wait, max(r.GroupingDelay, changingRecheck)))
 		return
 	}
@@ -69,12 +51,76 @@ func (r *recipient) addUpdates(plan *Plan) {
 	for batch := range slices.Chunk(pending, maxUpdates) {
 		var key []string
 		for _, u := range batch {
-			key = append(key, string(u.UID), ProposalKey(u.Proposal))
+			key = append(key, string(u.UID), DeliveryKey(u))
 		}
 		m := r.newMessage(sinkformat.KindUpdates, key...)
 		m.Updates = batch
 		plan.add(m)
 	}
+}
+
+// listPendingUpdates returns the updates that the sink has not received, and how long their message still waits for further ones.
+func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update, wait time.Duration) {
+	isChat := sinkformat.FormatOf(r.Sink).IsChat
+	oldest := r.now
+	var unfinished []*candorv1alpha1.ImageUpdate
+
+	for i := range r.Updates {
+		u := r.viewOf(&r.Updates[i])
+		if u.Status.State == candorv1alpha1.UpdateScanning {
+			unfinished = append(unfinished, u)
+		}
+		if p := u.Status.Offer(); p == nil || !r.selectsProposal(p) {
+			continue
+		}
+
+		var link string
+		if isChat {
+			link = LinkKey(u, r.now)
+		}
+		isKnown := isNotified(u, r.Updates, r.key)
+		if isKnown && !lacksLink(link, r.Updates, r.key) {
+			continue
+		}
+
+		step := nextstep.Of(u)
+		isDeclined := step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer())
+		switch {
+		case isKnown && r.status.LinksStartTime.IsZero(): // versions before 0.11.0 did not record whether a message had the link
+			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
+			continue
+		case !isChat && u.Status.TradeOff != nil: // a program may deploy whatever it receives
+			continue
+		case isChat && step.AwaitsRollout: // the digest has it if the rollout needs a person
+			continue
+		case isDeclined && link == "":
+			continue
+		case isChat && isBeingReplaced(u, step):
+			plan.checkWithin(max(r.GroupingDelay, changingRecheck))
+			continue
+		case step.Reason == candorv1alpha1.ReasonNoProposal: // the pull request follows
+			unfinished = append(unfinished, u)
+		}
+
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
+			oldest = ready.LastTransitionTime.Time
+		}
+		pending = addUpdate(pending, newUpdate(u, step, link))
+	}
+
+	if isWorthAwaiting(unfinished, pending, r.now) {
+		return pending, timeRemaining(oldest, maxScanDelay, r.now)
+	}
+	return pending, timeRemaining(oldest, r.GroupingDelay, r.now)
+}
+
+// isWorthAwaiting reports whether a message waits for the images that are being scanned, or checked in Git. The fix for a new exploit does
+// not wait for routine work.
+func isWorthAwaiting(unfinished []*candorv1alpha1.ImageUpdate, pending []sinkformat.Update, now time.Time) bool {
+	isUrgent := slices.ContainsFunc(pending, func(u sinkformat.Update) bool { return u.LinkKey != "" })
+	return slices.ContainsFunc(unfinished, func(u *candorv1alpha1.ImageUpdate) bool {
+		return !isUrgent || imageupdate.ScanPriority(u, now) == imageupdate.PriorityNewExploit
+	})
 }
 
 // viewOf gives chat the version of another tool's pull request as the offer, unless chat has already been told of Candor's own.
@@ -99,16 +145,20 @@ func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
 	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity))
 }
 
-func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step) sinkformat.Update {
+func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step, link string) sinkformat.Update {
 	proposal := *u.Status.Offer()
 	proposal.RemovedHashes = "" // it is internal, and can be large
 	return sinkformat.Update{
 		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary),
 		Image: u.Spec.Image, Proposal: &proposal, Containers: u.Spec.Containers, PullRequest: nextstep.OwnPullRequest(u), Step: step,
+		LinkKey: link,
 	}
 }
 
-// ProposalKey returns the value that status.notifiedDigests stores for a proposal. It is the same for all images of a Helm release.
+// DeliveryKey returns the value that status.notifiedDigests stores for an update.
+func DeliveryKey(u sinkformat.Update) string { return ProposalKey(u.Proposal) + u.LinkKey }
+
+// ProposalKey identifies a proposal. It is the same for all images of a Helm release.
 func ProposalKey(p *candorv1alpha1.Candidate) string {
 	if p.Chart != nil {
 		return "chart:" + p.Chart.Release + ":" + p.Chart.Version
@@ -120,12 +170,17 @@ func ProposalKey(p *candorv1alpha1.Candidate) string {
 func isNotified(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate, stateKey string) bool {
 	offer := u.Status.Offer()
 	key := ProposalKey(offer)
-	if u.Status.NotifiedDigests[stateKey] == key {
+	hasRecord := func(u *candorv1alpha1.ImageUpdate) bool {
+		recorded, _, _ := strings.Cut(u.Status.NotifiedDigests[stateKey], linkPrefix)
+		return recorded == key
+	}
+
+	if hasRecord(u) {
 		return true
 	}
 	for i := range all {
 		isSameImage := all[i].Namespace == u.Namespace && all[i].Spec.Image == u.Spec.Image
-		if sharesOffer := offer.Chart != nil || isSameImage; sharesOffer && all[i].Status.NotifiedDigests[stateKey] == key {
+		if sharesOffer := offer.Chart != nil || isSameImage; sharesOffer && hasRecord(&all[i]) {
 			return true
 		}
 	}
@@ -143,8 +198,11 @@ func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat
 		first, second = second, first
 	}
 	first.Containers = slices.Concat(first.Containers, second.Containers)
-	if first.PullRequest == "" && second.PullRequest != "" {
+	addsPullRequest := first.PullRequest == "" && second.PullRequest != ""
+	addsLink := first.LinkKey == "" && second.LinkKey != ""
+	if addsPullRequest || addsLink {
 		first.PullRequest, first.Step = second.PullRequest, second.Step
+		first.LinkKey = second.LinkKey
 	}
 	updates[i] = first
 	return updates

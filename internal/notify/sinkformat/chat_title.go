@@ -375,23 +375,38 @@ func eventTopics(events []Event, about string) []topic {
 // removed vulnerabilities, because a title has no room for the added ones.
 func (m Message) describeProposals() string {
 	var highest findings.Rank
-	isExploited, tradeOffs := false, 0
+	var exploited, tradeOffs int
+	byRank := map[findings.Rank]int{}
 	for _, u := range m.Updates {
 		if u.Step.IsTradeOff {
 			tradeOffs++
 		}
-		if u.Proposal != nil && u.Proposal.Removed != nil {
-			highest = max(highest, HighestRank(u.Proposal.Removed.BySeverity))
-			isExploited = isExploited || u.Proposal.Removed.Exploited > 0
+		if u.Proposal == nil || u.Proposal.Removed == nil {
+			continue
+		}
+
+		rank := HighestRank(u.Proposal.Removed.BySeverity)
+		highest = max(highest, rank)
+		byRank[rank]++
+		if u.Proposal.Removed.Exploited > 0 {
+			exploited++
 		}
 	}
+
 	text := findings.FormatCount(len(m.Updates), "image update") +
 		counts{}.with(tradeOffs, choose(tradeOffs, "trade-off", "trade-offs")).inParentheses() + " proposed"
+	withPurpose := func(count int, kind string) string {
+		if count < len(m.Updates) {
+			return fmt.Sprintf("%s, %d of them for %s vulnerabilities", text, count, kind)
+		}
+		return text + " for " + kind + " vulnerabilities"
+	}
+
 	switch {
-	case isExploited:
-		return text + " for exploited vulnerabilities"
+	case exploited > 0:
+		return withPurpose(exploited, "exploited")
 	case highest != findings.Unknown:
-		return text + " for " + highest.String() + " vulnerabilities"
+		return withPurpose(byRank[highest], highest.String())
 	default:
 		return text
 	}

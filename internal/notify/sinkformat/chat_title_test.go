@@ -77,7 +77,7 @@ func TestTitles(t *testing.T) {
 		"Daily changes in the cluster: 1 workload with known problems deleted": {
 			Kind: KindDigest, News: []NewsLine{lineWith(NewsDeleted, critical)},
 		},
-		"2 image updates (1 trade-off) proposed for exploited vulnerabilities in the cluster": {Kind: KindUpdates, Updates: []Update{
+		"2 image updates (1 trade-off) proposed, 1 of them for exploited vulnerabilities in the cluster": {Kind: KindUpdates, Updates: []Update{
 			update(candorv1alpha1.VulnerabilitySet{Exploited: 1}, true), update(candorv1alpha1.VulnerabilitySet{}, false),
 		}},
 		"1 image update proposed for HIGH vulnerabilities in the cluster": {Kind: KindUpdates, Updates: []Update{

@@ -29,6 +29,8 @@ type Update struct {
 	PullRequest string                             `json:"pullRequest,omitempty"`
 	// Step is only for chat.
 	Step nextstep.Step `json:"-"`
+	// LinkKey is set for chat if the Step names a pull request that removes a new exploit.
+	LinkKey string `json:"-"`
 }
 
 // HighestRank returns the highest severity that has a count.

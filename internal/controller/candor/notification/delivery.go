@@ -72,6 +72,8 @@ type delivery struct {
 	// states are stored when the delivery is complete, and wait is the time until the next check.
 	states []notify.FindingState
 	wait   time.Duration
+	// knownUpdates are recorded without a message.
+	knownUpdates []sinkformat.Update
 	// unmatchedOwners lists the sink's owners that no Finding has.
 	unmatchedOwners []string
 	// rejections counts consecutive rejections. rejection is the error for the last message that could not be split.

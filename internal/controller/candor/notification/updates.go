@@ -48,7 +48,7 @@ func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all polic
 // recordUpdates stores m's delivered proposals in the ImageUpdates. Later calls retry those that it cannot store.
 func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m *sinkMemory) error {
 	for uid, update := range m.updates {
-		digests := map[string]string{notify.StateKey(target.Policy, target.Sink.Name): notify.ProposalKey(update.Proposal)}
+		digests := map[string]string{notify.StateKey(target.Policy, target.Sink.Name): notify.DeliveryKey(update)}
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"notifiedDigests": digests}})
 		if err == nil {
 			u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: update.Namespace, Name: update.Name}}
@@ -62,13 +62,16 @@ func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m 
 	return nil
 }
 
-// watchUpdates returns a source that enqueues the sinks of one kind of policy when an ImageUpdate gets a new proposal.
+// watchUpdates returns a source that enqueues the sinks of one kind of policy when an ImageUpdate gets a new proposal, or a pull request
+// for a new exploit.
 func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.TypedSource[SinkKey] {
 	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, handler.TypedFuncs[*candorv1alpha1.ImageUpdate, SinkKey]{
 		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.ImageUpdate], queue sinkQueue) {
 			before := imageupdate.WithLinkedOffer(e.ObjectOld).Status.Offer()
 			after := imageupdate.WithLinkedOffer(e.ObjectNew).Status.Offer()
-			if after == nil || equality.Semantic.DeepEqual(before, after) {
+			hasNewOffer := after != nil && !equality.Semantic.DeepEqual(before, after)
+			hasOtherLink := notify.LinkKey(e.ObjectOld, r.Clock.Now()) != notify.LinkKey(e.ObjectNew, r.Clock.Now())
+			if !hasNewOffer && !hasOtherLink {
 				return
 			}
 			id := findings.Identity{Provider: imageupdate.ProviderOf(e.ObjectNew), Namespace: e.ObjectNew.Namespace}
