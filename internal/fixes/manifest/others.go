@@ -10,7 +10,9 @@ import (
 	"slices"
 )
 
-// NameUnconfirmed returns the value of Result.Unreached for an edit of a release's values or version, whose hooks were not compared.
+// NameUnconfirmed returns the workloads that run the same image, but that another origin may deploy. The pull request warns that they can
+// keep the vulnerable image. It is for edits whose effect on each workload was not rendered. Hooks are not named, because they belong to
+// the edited release, and usually share its tag.
 func (q Query) NameUnconfirmed() []string {
 	var names []string
 	for _, c := range q.Others {
@@ -21,15 +23,18 @@ func (q Query) NameUnconfirmed() []string {
 	return slices.Compact(slices.Sorted(slices.Values(names)))
 }
 
-// imageEdit is a verified edit, with the renderings before and after it, and the uses that it changes.
+// imageEdit is an edit with the renderings before and after it. uses are the containers that get the new image.
 type imageEdit struct {
 	Result
 	before, after []root
 	uses          []use
 }
 
-// extend adds the places for the hooks and the Query's Others, so that a migration runs with the image of its application. A hook that is
-// deleted on success has no report, so only the rendering shows it. If no safe edit reaches all of them, the Result names them instead.
+// extend is for a team that sets the same image twice, such as for a Deployment and for the Job that migrates its database. If only the
+// Deployment changed, the old migration would run for the new application, so the edit changes both. Such a Job is often deleted before
+// the scanner sees it, so extend also looks for it in the rendering.
+//
+// If the larger edit is not safe, the team still gets the smaller one, and the pull request names the workloads that keep the old image.
 func (e *experiment) extend(ctx context.Context, edit imageEdit, places []Place, q Query) (Result, error) {
 	if left := listOtherUses(edit.after, q); len(left) > 0 {
 		wider, err := e.widen(ctx, edit, left, places, q)
@@ -53,7 +58,7 @@ func (e *experiment) extend(ctx context.Context, edit imageEdit, places []Place,
 	return edit.Result, nil
 }
 
-// widen returns nil if no edit changes the further uses too.
+// widen searches for an edit that also gives the further containers the new image. It returns nil if no value in Git does that.
 func (e *experiment) widen(ctx context.Context, edit imageEdit, further []use, places []Place, q Query) (*imageEdit, error) {
 	uses := slices.Concat(edit.uses, further)
 	kept, after, err := e.findSmallest(ctx, edit.before, places, func(after []root) int { return countFaults(edit.before, after, uses, q) })
@@ -64,7 +69,8 @@ func (e *experiment) widen(ctx context.Context, edit imageEdit, further []use, p
 	if err != nil {
 		return nil, err
 	}
-	// The first place identifies the pull request and its declines, which must not depend on whether a hook exists at the moment.
+	// Candor recognizes a pull request by its first place. If the Job's tag came first, a team that has closed the pull request would get it
+	// again whenever the Job is added or removed.
 	first := edit.Places[0]
 	if i := slices.IndexFunc(result.Places, func(p Place) bool { return p.File == first.File && p.offset == first.offset }); i > 0 {
 		result.Places = slices.Concat(result.Places[i:i+1], result.Places[:i], result.Places[i+1:])
@@ -72,7 +78,7 @@ func (e *experiment) widen(ctx context.Context, edit imageEdit, further []use, p
 	return &imageEdit{result, edit.before, after, uses}, nil
 }
 
-// listOtherUses returns the containers of hooks and the Query's Others that have the running image.
+// listOtherUses returns the containers that still have the vulnerable image, in hooks and in the namespace's other workloads.
 func listOtherUses(roots []root, q Query) []use {
 	var uses []use
 	for _, c := range q.Others {
