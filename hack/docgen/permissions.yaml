@@ -10,6 +10,8 @@ apps/replicasets get,list,watch: Find the Deployment that a report belongs to, a
 batch/jobs get,list,watch: Find the CronJob that a report belongs to, and the Jobs that are running.
 kustomize.toolkit.fluxcd.io/kustomizations get: Find the files in Git that deploy a workload, if fixes are enabled.
 helm.toolkit.fluxcd.io/helmreleases get,list: Find the chart and values that deploy a workload, and the other releases that share its version, if fixes are enabled.
+source.toolkit.fluxcd.io/externalartifacts get: Find the generator of an artifact that Flux deploys.
+source.extensions.fluxcd.io/artifactgenerators get: Find the GitRepository and directory from which an artifact is copied.
 source.toolkit.fluxcd.io/gitrepositories get: Find the repository and branch that Flux deploys.
 source.toolkit.fluxcd.io/helmrepositories get: Find the repository of a HelmRelease's chart.
 source.toolkit.fluxcd.io/ocirepositories get: Find the repository and version of a HelmRelease's chart.

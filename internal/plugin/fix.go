@@ -228,7 +228,7 @@ func describeVersionField(o *candorv1alpha1.Origin, chart *candorv1alpha1.ChartU
 	case o.Kind == "Application":
 		return "targetRevision of the chart's source in " + resource
 	case strings.HasPrefix(chart.Repository, "oci://"):
-		return "spec.chart.spec.version of " + resource + " (with a chartRef, spec.ref.tag of its OCIRepository)"
+		return "spec.chart.spec.version of " + resource + " (with an OCIRepository, ref.tag in that resource or in spec.chart.spec)"
 	default:
 		return "spec.chart.spec.version of " + resource
 	}

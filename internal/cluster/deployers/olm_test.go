@@ -13,12 +13,24 @@ import (
 	. "github.com/onsi/gomega"
 	operatorsv1alpha1 "github.com/operator-framework/api/pkg/operators/v1alpha1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
+
+func TestTheAdviceForOLMv1NamesTheClusterExtension(t *testing.T) {
+	for kind, name := range map[string]string{"ClusterExtension": "tills", "ClusterObjectSet": "tills-3"} {
+		owner := ownerOf(&metav1.ObjectMeta{
+			Labels:          map[string]string{"olm.operatorframework.io/owner-name": "tills"},
+			OwnerReferences: []metav1.OwnerReference{{APIVersion: "olm.operatorframework.io/v1", Kind: kind, Name: name}},
+		})
+		NewWithT(t).Expect(imageupdate.AdviseOwner(*owner)).To(And(
+			HaveField("Action", BeEquivalentTo("UpdateOperator")), HaveField("Message", ContainSubstring("ClusterExtension tills."))))
+	}
+}
 
 // olmResponses is keyed by the last part of a request's path.
 var olmResponses = map[string]string{

@@ -4,6 +4,7 @@
 package deployers
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -51,7 +52,7 @@ func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (
 	}
 
 	owner := ownerOf(workload)
-	if owner == nil || !owner.IsOLM {
+	if owner == nil || !owner.IsOLM || owner.Kind == imageupdate.KindClusterExtension {
 		return owner, nil
 	}
 	owner.Subscription, err = r.findSubscription(ctx, *owner)
@@ -69,6 +70,11 @@ func ignoreProblem(err error) error {
 func ownerOf(workload metav1.Object) *imageupdate.Owner {
 	for _, reference := range workload.GetOwnerReferences() {
 		kind := schema.FromAPIVersionAndKind(reference.APIVersion, reference.Kind)
+		if kind.Group == origin.GroupOLMv1 { // the owner can also be a revision of the extension, which users do not edit
+			name := cmp.Or(workload.GetLabels()[origin.GroupOLMv1+"/owner-name"], reference.Name)
+			return &imageupdate.Owner{Kind: imageupdate.KindClusterExtension, Name: name, IsOLM: true}
+		}
+
 		// OLM does not mark itself as the controller.
 		isOLM := kind.Group == operatorsv1alpha1.GroupName && kind.Kind == operatorsv1alpha1.ClusterServiceVersionKind
 		isCustom := strings.Contains(kind.Group, ".") && !strings.HasSuffix(kind.Group, ".k8s.io")

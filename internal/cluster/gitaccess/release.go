@@ -18,6 +18,7 @@ import (
 // InTarget returns q with the target's containers and source.
 func (s *Session) InTarget(q manifest.Query) manifest.Query {
 	q.Containers, q.Others = s.Target.Divide(s.Update)
+	q.Downstream = s.Target.downstream
 	if o := s.Target.Origin; o != nil {
 		q.Sources = []render.Source{o.SourceFor(q.Current.Tag, q.Current.Digest, q.Proposed.Tag)}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -26,15 +27,43 @@ type Target struct {
 	branch string
 	// URL is set if the branch comes from an origin. It is the origin's repository.
 	URL string
+	// downstream has the links of an origin that deploys an artifact or another branch, which may be built from this one.
+	downstream []render.Resource
 	// Refusal, if set, forbids a new pull request. The other fields then only serve the pull request that is open.
 	Refusal *fault.Fault
 }
 
 // Hash changes whenever the same commit can have another rendering.
-func (t Target) Hash() string { return gitops.Hash(t.Deployment) }
+func (t Target) Hash() string {
+	if t.Origin == nil && t.downstream != nil {
+		return gitops.Hash(t.Deployment, t.downstream)
+	}
+	return gitops.Hash(t.Deployment)
+}
 
 func (s *Session) refuse(problem *origin.Problem) *fault.Fault {
-	return fault.Waitf(problem.Reason, s.PollInterval, "%s", problem.Message)
+	message := problem.Message
+	if problem.Reason == candorv1alpha1.ReasonPromotionRequired && s.Update.Status.Offer() != nil {
+		message = advisePromotion(s.Update) + " " + message
+	}
+	return fault.Waitf(problem.Reason, s.PollInterval, "%s", message)
+}
+
+// advisePromotion names the version that u offers.
+func advisePromotion(u *candorv1alpha1.ImageUpdate) string {
+	offer := u.Status.Offer()
+	version := offer.Version()
+	switch {
+	case offer.Chart != nil:
+		version = "chart " + offer.Chart.Name + " " + version
+	case offer.Tag == u.Spec.Image.Tag: // the tag was pushed again
+		version = offer.Digest
+	}
+
+	if offer == u.Status.TradeOff {
+		return "If you accept the trade-off, promote " + version + " with Kargo."
+	}
+	return "Promote " + version + " with Kargo."
 }
 
 // locate sets the target from the policy and the workloads' origin. It does not contact the Git server.
@@ -71,8 +100,8 @@ func (s *Session) listedTarget(d deployers.Deployment) Target {
 	recorded := Target{Repo: gitops.ListedRepository(s.Settings, s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
 	if d.Origin == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonOriginNotFound, s.PollInterval,
-			"No Flux or Argo CD resource in this cluster deploys the workload. If Argo CD does, set the manager's --argocd-namespaces or "+
-				"--argocd-hub-secret flag. %s", origin.RemedyGitOpsRepo)
+			"No Kustomization, HelmRelease or Application in this cluster deploys the workload. If Argo CD does, set the manager's "+
+				"--argocd-namespaces or --argocd-hub-secret flag. %s", origin.RemedyGitOpsRepo)
 		return recorded
 	}
 	if d.Origin.Problem != nil {
@@ -98,16 +127,41 @@ func (s *Session) namedTarget(d deployers.Deployment) Target {
 		Deployment: deployers.Deployment{Containers: s.Update.Spec.Containers, Owners: d.Owners},
 		Repo:       repo, branch: cmp.Or(repo.BaseBranch, defaultBaseBranch),
 	}
-	reliesOnOrigin := s.Record.IsOpen() && s.Record.OriginHash != t.Hash()
-	isInRepository := o != nil && gitops.IsRepository(repo, o.Git.Repository)
-	switch {
-	case o == nil:
-	case isInRepository && o.Problem == nil:
+	if o == nil {
+		return t
+	}
+
+	isInRepository := gitops.IsRepository(repo, o.Git.Repository)
+	mayDeployBase := isInRepository && cmp.Or(o.Git.Branch, t.branch) == t.branch
+	if o.Problem == nil {
+		if !isInRepository {
+			return t
+		}
+
 		t.Deployment = d
-	case o.Problem != nil && o.Problem.IsDenied && reliesOnOrigin:
-		t.Refusal = s.refuse(o.Problem) // a search without the origin could close the pull request
-	case o.Problem == nil, repo.Path != "" && repo.YAMLPath != "":
-	case o.Problem.Reason == candorv1alpha1.ReasonOriginNotConfirmed, isInRepository && o.Problem.Reason == candorv1alpha1.ReasonSourcePinned:
+		if !mayDeployBase && len(repo.Paths) > 0 {
+			t.downstream = o.SourceFor(s.Update.Spec.Image.Tag, s.Update.Spec.Image.Digest).Chain
+		}
+		return t
+	}
+
+	reliesOnOrigin := s.Record.IsOpen() && s.Record.OriginHash != t.Hash()
+	namesValue := repo.Path != "" && repo.YAMLPath != ""
+	isRefused := false
+	switch reason := o.Problem.Reason; {
+	case o.Problem.IsArtifact:
+		t.downstream = o.Source.Chain
+	case o.Problem.IsDenied:
+		isRefused = reliesOnOrigin // a search without the origin could close the pull request
+	case reason == candorv1alpha1.ReasonPromotionRequired:
+		isRefused = mayDeployBase || !namesValue
+	case reason == candorv1alpha1.ReasonOriginNotConfirmed:
+		isRefused = !namesValue
+	case reason == candorv1alpha1.ReasonSourcePinned:
+		isRefused = isInRepository && !namesValue
+	}
+
+	if isRefused {
 		t.Refusal = s.refuse(o.Problem)
 	}
 	return t

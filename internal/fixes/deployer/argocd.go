@@ -5,6 +5,7 @@ package deployer
 
 import (
 	"cmp"
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -47,7 +48,10 @@ type ApplicationStatus struct {
 			Resources []Member
 		}
 	}
+	// SourceType is the tool that renders the only source: Helm, Kustomize, Directory or Plugin.
+	SourceType     string
 	SourceHydrator struct {
+		CurrentOperation        struct{ Phase string }
 		LastSuccessfulOperation struct{ SourceHydrator SourceHydrator }
 	}
 }
@@ -80,6 +84,7 @@ func (a Application) Members() []Member {
 func (a Application) Watches(file string) bool {
 	items := strings.FieldsFunc(a.Metadata.Annotations[AnnotationGeneratePaths], func(r rune) bool { return r == ';' })
 	for _, item := range items {
+		item = strings.TrimSpace(item) // as Argo CD does since version 3.4
 		for _, source := range a.Spec.AllSources() {
 			pattern := path.Join("/", source.Path, item)
 			if path.IsAbs(item) {
@@ -92,6 +97,12 @@ func (a Application) Watches(file string) bool {
 		}
 	}
 	return len(items) == 0
+}
+
+// DeploysArtifact reports whether the only source is an OCI artifact with manifests. In the spec, such a source looks like a chart.
+func (a Application) DeploysArtifact() bool {
+	hasManifests := a.Status.SourceType == "Kustomize" || a.Status.SourceType == "Directory"
+	return hasManifests && len(a.Spec.Sources) == 0 && a.Spec.Source.IsChart()
 }
 
 // ReleaseName returns the name with which Argo CD renders the chart of a source.
@@ -161,7 +172,7 @@ type ApplicationSource struct {
 	Helm      HelmOptions
 	Kustomize KustomizeOptions
 	Directory DirectoryOptions
-	Plugin    any
+	Plugin    *Plugin
 
 	_ struct{} `inert:"name tagPrefix"`
 }
@@ -257,6 +268,27 @@ type DirectoryOptions struct {
 	Include, Exclude string
 	Jsonnet          any
 }
+
+// Plugin selects a config management plugin, and has its inputs.
+type Plugin struct {
+	Env, Parameters []PluginInput
+
+	_ struct{} `inert:"name"`
+}
+
+// Inputs returns the variables and the parameters.
+func (p Plugin) Inputs() []PluginInput { return slices.Concat(p.Env, p.Parameters) }
+
+// PluginInput is a variable, which has a Value, or a parameter, which has the fields after it.
+type PluginInput struct {
+	Name, Value string
+	String      string
+	Array       []string
+	Map         map[string]string
+}
+
+// Text returns the name and all values, which can be secret.
+func (i PluginInput) Text() string { return fmt.Sprintln(i.Name, i.Value, i.String, i.Array, i.Map) }
 
 // ApplicationSet is an Argo CD ApplicationSet.
 type ApplicationSet struct {

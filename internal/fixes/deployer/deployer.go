@@ -17,22 +17,25 @@ import (
 
 // The kinds of resources.
 const (
-	KindKustomization  = "Kustomization"
-	KindHelmRelease    = "HelmRelease"
-	KindGitRepository  = "GitRepository"
-	KindHelmRepository = "HelmRepository"
-	KindOCIRepository  = "OCIRepository"
-	KindHelmChart      = "HelmChart"
-	KindApplication    = "Application"
-	KindApplicationSet = "ApplicationSet"
+	KindKustomization     = "Kustomization"
+	KindHelmRelease       = "HelmRelease"
+	KindGitRepository     = "GitRepository"
+	KindHelmRepository    = "HelmRepository"
+	KindOCIRepository     = "OCIRepository"
+	KindHelmChart         = "HelmChart"
+	KindExternalArtifact  = "ExternalArtifact"
+	KindArtifactGenerator = "ArtifactGenerator"
+	KindApplication       = "Application"
+	KindApplicationSet    = "ApplicationSet"
 )
 
 // The API groups.
 const (
-	GroupKustomize = "kustomize.toolkit.fluxcd.io"
-	GroupHelm      = "helm.toolkit.fluxcd.io"
-	GroupSource    = "source.toolkit.fluxcd.io"
-	GroupArgo      = "argoproj.io"
+	GroupKustomize        = "kustomize.toolkit.fluxcd.io"
+	GroupHelm             = "helm.toolkit.fluxcd.io"
+	GroupSource           = "source.toolkit.fluxcd.io"
+	GroupSourceExtensions = "source.extensions.fluxcd.io"
+	GroupArgo             = "argoproj.io"
 )
 
 // The annotations that make a resource a hook.

@@ -132,7 +132,14 @@ type HelmRelease struct {
 // HelmReleaseSpec is the spec of a HelmRelease. It has either Chart or ChartRef.
 type HelmReleaseSpec struct {
 	Chart struct {
-		Spec HelmChartSpec
+		// Kind is that of the resource that Flux creates from Spec: HelmChart, which is the default, or OCIRepository.
+		Kind string
+		Spec struct {
+			HelmChartSpec
+			SourceSpec
+
+			_ struct{} `inert:"certSecretRef ignore insecure interval layerSelector provider proxySecretRef serviceAccountName timeout verify"`
+		}
 
 		_ struct{} `inert:"metadata"`
 	}
@@ -174,11 +181,19 @@ func (r HelmRelease) ReleaseNamespace() string {
 	return cmp.Or(r.Spec.TargetNamespace, r.Metadata.Namespace)
 }
 
+// HasInlineSource reports whether the release itself has the spec of its OCIRepository, which Flux allows since version 2.10.
+func (r HelmRelease) HasInlineSource() bool {
+	return r.Spec.ChartRef == nil && r.Spec.Chart.Kind == KindOCIRepository
+}
+
 // ChartSource returns the resource that has the release's chart, with its namespace.
 func (r HelmRelease) ChartSource() Reference {
 	source := r.Spec.Chart.Spec.SourceRef
-	if r.Spec.ChartRef != nil {
+	switch kind := cmp.Or(r.Spec.Chart.Kind, KindHelmChart); {
+	case r.Spec.ChartRef != nil:
 		source = *r.Spec.ChartRef
+	case kind != KindHelmChart:
+		source = Reference{Kind: kind, Name: r.Metadata.Namespace + "-" + r.Metadata.Name}
 	}
 	source.Namespace = cmp.Or(source.Namespace, r.Metadata.Namespace)
 	return source

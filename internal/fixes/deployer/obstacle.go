@@ -43,6 +43,8 @@ func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
 	switch {
 	case a.Metadata.Annotations["argocd.argoproj.io/skip-reconcile"] == "true":
 		return candorv1alpha1.ObstacleSuspended
+	case a.Spec.SourceHydrator != nil && a.Status.SourceHydrator.CurrentOperation.Phase == "Failed":
+		return candorv1alpha1.ObstacleHydrationFailed
 	case a.hasFailed():
 		return candorv1alpha1.ObstacleFailed
 	case isManual && a.Status.Sync.Status == outOfSync && !a.IsSyncing():

@@ -40,6 +40,10 @@ func (d Description) writeChartChange(b *strings.Builder, chart *candorv1alpha1.
 		fmt.Fprintf(b, "- %s → %s\n", code(from), code(to))
 	}
 	b.WriteString("\n**Other resources can change too**, including CRDs and the images that an operator starts. Read the chart's release notes.\n")
+	if !d.Edit.IsVerified {
+		b.WriteString("\n**This change was not verified**, because a plugin or a build comes between these files and the cluster. " +
+			"Check that the release uses the changed value.\n")
+	}
 	d.writeNotCompared(b, d.Update.Status.Offer())
 }
 

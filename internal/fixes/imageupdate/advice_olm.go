@@ -43,7 +43,15 @@ type Channel struct {
 	IsDefault, IsDeprecated bool
 }
 
+// KindClusterExtension is the kind with which OLM v1 installs an operator. It has no Subscription.
+const KindClusterExtension = "ClusterExtension"
+
 func adviseOLM(o Owner) *candorv1alpha1.Advice {
+	if o.Kind == KindClusterExtension {
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "Update the operator: allow a newer version or channel in spec.source.catalog of "+
+			"ClusterExtension %s. OLM installs the image from that catalog.", o.Name)
+	}
+
 	s := o.Subscription
 	if s == nil {
 		return newAdvice(candorv1alpha1.AdviceUpdateOperator,

@@ -41,6 +41,12 @@ func TestTheVersionOfAChartChangesInEachPlace(t *testing.T) {
 			"a.yaml": helmRelease("chartRef: {kind: OCIRepository, name: charts}"), "kustomization.yaml": "resources: [a.yaml, b.yaml]\n",
 			"b.yaml": fluxSource("OCIRepository", "url: 'oci://example.com/proxy', ref: {digest: 'sha256:SUM', tag: OLD}"),
 		},
+		"an inline OCIRepository": {
+			"a.yaml": helmRelease("chart: {kind: OCIRepository, spec: {url: 'oci://example.com/proxy', version: '*', interval: 1h, ref: {tag: OLD}}}"),
+		},
+		"an explicit HelmChart": {
+			"a.yaml": strings.Replace(releaseOf("OLD", "")["a.yaml"], "chart: {spec", "chart: {kind: HelmChart, spec", 1),
+		},
 		"an Application": {"a.yaml": application("source: {repoURL: 'https://charts.example.com', chart: proxy, targetRevision: OLD}")},
 		"a dependency":   {"web/Chart.yaml": chartYAML + dependency},
 		"helmCharts":     {"kustomization.yaml": "helmCharts: [{name: proxy, version: OLD, repo: 'https://charts.example.com'}]\n"},

@@ -59,6 +59,7 @@ func TestAnEditOutsideTheGeneratePathsIsRefused(t *testing.T) {
 		"the own directory":       {overlay, watching("."), "Add /base/a.yaml to the annotation"},
 		"a similar name":          {overlay, watching(".;/bas"), "manifest-generate-paths of Application web"},
 		"a relative path":         {overlay, watching(".;../base"), ""},
+		"a space before a path":   {overlay, watching(".; /base"), ""},
 		"an absolute pattern":     {overlay, watching("/base/*.yaml"), ""},
 		"the root":                {overlay, watching("/"), ""},
 		"no path":                 {overlay, watching(";"), ""},

@@ -61,6 +61,11 @@ func (r root) String() string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " > ")
 }
 
+// isProof reports whether the rendering has followed each step between the files and the cluster.
+func (r root) isProof() bool {
+	return !r.source.IsChartElsewhere && !r.LacksPlugin && len(r.source.Downstream) == 0
+}
+
 func newExperiment(repository Repository, versions ...string) *experiment {
 	return &experiment{Repository: repository, files: render.NewFiles(repository.Tree), versions: versions, archives: map[render.Chart]archive{}}
 }
@@ -182,11 +187,15 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 	result := Result{Outcome: Found, Image: after, IsVerified: true, Omitted: listOmitted(roots)}
 	for i, r := range roots {
 		result.Roots = append(result.Roots, r.String())
-		result.IsVerified = result.IsVerified && !r.source.IsChartElsewhere
+		result.IsVerified = result.IsVerified && r.isProof()
 		result.ChangesTemplate = result.ChangesTemplate || changesTemplate(r, edited[i])
 		if input := findOutranking(r, edited[i]); input != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. "+
 				"Set the version in a value of higher precedence, or change it to %s yourself.", enumerate(places), input, after.Version())
+		}
+		if link := findDownstreamOverride(r.source, before); link != nil {
+			return Result{}, refuse(NotEditable, "%s has the running version in its spec, which can override %s. Change the version to %s in that spec.",
+				describeLink(link), enumerate(places), after.Version())
 		}
 		if o := findImmutable(r, edited[i]); o != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s would also change %s in a field that the API server refuses to change. "+

@@ -28,7 +28,10 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 	e := newExperiment(repository, q.Current.Tag, q.Current.Digest, q.Proposed.Tag, q.Proposed.Digest)
 	e.imageRepository = q.Current.Repository
 	roots, err := e.findRoots(ctx, q, false)
-	if err == nil {
+	namesValue := q.File != "" && q.YAMLPath != ""
+	// The user knows which value a plugin reads, whereas a rendering without the plugin can only suggest one.
+	prefersNamedValue := namesValue && slices.ContainsFunc(roots, func(r root) bool { return r.LacksPlugin })
+	if err == nil && !prefersNamedValue {
 		return conclude(e.proposeImage(ctx, roots, q))
 	}
 	failure, otherErr := conclude(Result{}, err)
@@ -37,7 +40,7 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 	switch {
 	case otherErr != nil || failure.Outcome == InvalidPaths || failure.Outcome == NotEditable:
 		return failure, otherErr
-	case q.File != "" && q.YAMLPath != "":
+	case namesValue:
 		result, err = e.editYAMLPath(ctx, q)
 	case errors.As(err, &bare):
 		result, err = e.editValues(ctx, bare, q)
@@ -56,6 +59,28 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	if len(q.Sources) == 0 {
 		return e.searchRoots(ctx, q, isForChart)
 	}
+
+	roots, err := e.renderSources(ctx, q)
+	maySearch := len(q.Downstream) > 0 && q.YAMLPath == ""
+	if maySearch && hasOtherLayout(err) {
+		return e.searchRoots(ctx, q, isForChart)
+	}
+	return roots, err
+}
+
+// hasOtherLayout reports whether an origin's directory is missing, or does not define the workload. That is usual in the branch from which
+// CI renders the deployed one.
+func hasOtherLayout(err error) bool {
+	if broken, isBroken := errors.AsType[*render.Error](err); isBroken {
+		return broken.Cause == render.Invalid
+	}
+
+	_, isRefused := errors.AsType[*refusal](err)
+	_, hasValues := errors.AsType[*onlyValues](err)
+	return isRefused && !hasValues
+}
+
+func (e *experiment) renderSources(ctx context.Context, q Query) ([]root, error) {
 	var roots []root
 	for _, source := range q.Sources {
 		r, err := e.render(ctx, q.InCluster(source), nil)

@@ -99,6 +99,9 @@ type Query struct {
 	// Sources are the origins of the containers. If there are none, they are searched for in Paths, where the root is "".
 	Sources []render.Source
 	Paths   []string
+	// Downstream has the links of an origin that deploys something built from the repository, such as an artifact or another branch. If the
+	// Sources do not fit the repository, Paths are then searched too. The build is unknown, so an edit from that search is not verified.
+	Downstream []render.Resource `json:",omitempty"`
 	// KubeVersion and APIVersions describe the cluster, for all Sources.
 	KubeVersion string
 	APIVersions []string

@@ -52,6 +52,17 @@ func findOverride(source render.Source, image Image) render.Resource {
 	return nil
 }
 
+// findDownstreamOverride returns a resource whose spec has the version of an image, and that the rendering did not include, or nil.
+func findDownstreamOverride(source render.Source, image Image) render.Resource {
+	for _, link := range source.Downstream {
+		isRendered := slices.ContainsFunc(source.Chain, func(other render.Resource) bool { return describeLink(other) == describeLink(link) })
+		if !isRendered && setsVersion(link["spec"], image) {
+			return link
+		}
+	}
+	return nil
+}
+
 // setsVersion ignores the version of a chart, which often equals the tag.
 func setsVersion(value any, image Image) bool {
 	switch value := value.(type) {
@@ -70,7 +81,7 @@ func setsVersion(value any, image Image) bool {
 
 // checkOriginOverrides refuses an unverified edit if the spec of an origin has the version, unless the edit is in the origin's manifest.
 func checkOriginOverrides(q Query, edited Place) error {
-	for _, source := range q.Sources {
+	for _, source := range append([]render.Source{{Chain: q.Downstream}}, q.Sources...) {
 		isInOrigin := slices.ContainsFunc(source.Chain, func(link render.Resource) bool { return describeLink(link) == edited.Resource })
 		if link := findOverride(source, q.Current); link != nil && !isInOrigin {
 			return overridden(describeLink(link), edited.String(), q)

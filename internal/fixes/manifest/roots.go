@@ -140,6 +140,7 @@ func (s *search) findBases(ctx context.Context) ([]*base, error) {
 		seen[b.file] = true
 		b.source = s.query.InCluster(b.source)
 		b.source.Related = related
+		b.source.Downstream = s.query.Downstream
 		set := map[string]bool{}
 		// A broken reference fails the rendering, if the base is rendered.
 		var broken *render.Error

@@ -24,6 +24,9 @@ var pinnedRevision = regexp.MustCompile(`^[0-9a-f]{40,64}$|^refs/|[*^~<>= ]`)
 // managedByLabel is the label with which OpenShift GitOps assigns a namespace to the Argo CD in another one.
 const managedByLabel = "argocd.argoproj.io/managed-by"
 
+// kargoAnnotation has the project and the name of the stage that may update an Application.
+const kargoAnnotation = "kargo.akuity.io/authorized-stage"
+
 // trackedBy returns the Application that the tracking annotation or label of o names. The namespace is empty for that of Argo CD itself.
 func trackedBy(o *unstructured.Unstructured) (namespace, name string) {
 	name, _, _ = strings.Cut(o.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
@@ -258,13 +261,28 @@ func selectGitSource(spec deployer.ApplicationSpec) int {
 	return selected
 }
 
-// readApplication takes Git from selectGitSource, and Release from the first chart. An error is a *Problem.
+// readApplication returns an Application as an origin. An error is a *Problem.
 func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
+	o, err := readSources(resource)
+
+	// The remedies for other problems do not apply, because Kargo itself can pin a commit or build an artifact.
+	if name := resource.GetAnnotations()[kargoAnnotation]; name != "" {
+		return o, problemf(candorv1alpha1.ReasonPromotionRequired, "Kargo's stage %.130s manages %s, so a promotion could undo a merge. "+
+			"If no Warehouse subscribes to the image or chart, change the version in the files that Kargo promotes.", name, o.Ref)
+	}
+	return o, err
+}
+
+// readSources takes Git from selectGitSource, and Release from the first chart.
+func readSources(resource *unstructured.Unstructured) (*Origin, error) {
 	application := deployer.Read[deployer.Application](resource.Object)
 	o := newOrigin(resource)
 	o.Revision = fmt.Sprint(application.Status.Sync.Revision, application.Status.Sync.Revisions)
 	if !hasCompared(application) {
 		return o, notFetched(o.Ref)
+	}
+	if application.DeploysArtifact() {
+		return o, untraced("The source of %s is an OCI artifact instead of a Git repository.", o.Ref)
 	}
 	sources := application.Spec.AllSources()
 	if i := slices.IndexFunc(sources, deployer.ApplicationSource.IsChart); i >= 0 {

@@ -51,6 +51,10 @@ func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructu
 	if !hasAcceptedSource(k.Metadata, k.Status, k.Spec.Suspend, source.Namespace) {
 		return found, resource, notFetched(found.Ref)
 	}
+	if source.Kind == deployer.KindExternalArtifact {
+		found.Git, err = f.traceArtifact(ctx, found, source, k.Spec.Path)
+		return found, resource, err
+	}
 	found.Git, err = f.readGitRepository(ctx, found, source)
 	found.Git.Path = cleanPath(k.Spec.Path)
 	return found, resource, err
@@ -115,7 +119,7 @@ func (f Finder) getSource(ctx context.Context, user, source Ref) (*unstructured.
 
 func (f Finder) readGitRepository(ctx context.Context, user *Origin, ref Ref) (Git, error) {
 	if ref.Kind != deployer.KindGitRepository {
-		return Git{}, problemf(candorv1alpha1.ReasonOriginNotSupported, "The source of %s is %s instead of a GitRepository. %s", user.Ref, ref, RemedyGitOpsRepo)
+		return Git{}, untraced("The source of %s is %s instead of a GitRepository.", user.Ref, ref)
 	}
 	resource, err := f.getSource(ctx, user.Ref, ref)
 	if err != nil {
@@ -248,6 +252,11 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 	reference := release.ChartSource()
 	ref := Ref{reference.Kind, reference.Namespace, reference.Name}
 	chart.Name = template.Chart
+	if release.HasInlineSource() {
+		chart.Secret = secretOf(template.SourceSpec, ref.Namespace)
+		chart.locateOCI(template.SourceSpec, o.Ref, "spec.chart.spec")
+		return nil, nil
+	}
 	if ref.Kind == deployer.KindGitRepository {
 		chart.Name = path.Base(template.Chart)
 		chart.Path = cmp.Or(cleanPath(template.Chart), ".")
@@ -258,7 +267,7 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 		return &git, err
 	}
 	if ref.Kind != deployer.KindHelmRepository && ref.Kind != deployer.KindOCIRepository {
-		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from a %s. Change the image yourself.", o.Ref, ref.Kind)
+		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from %s. Change the image yourself.", o.Ref, ref)
 	}
 	resource, err := f.getSource(ctx, o.Ref, ref)
 	if err != nil {
@@ -266,24 +275,36 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 	}
 	o.Source.Related = append(o.Source.Related, declared(resource))
 	source := deployer.Read[deployer.Source](resource.Object).Spec
-	if name := source.SecretRef.Name; name != "" {
-		chart.Secret = Ref{"Secret", ref.Namespace, name}
-	}
+	chart.Secret = secretOf(source, ref.Namespace)
 	if ref.Kind == deployer.KindHelmRepository {
 		if !strings.HasPrefix(source.URL, "oci://") { // Flux keeps no index of a registry, and ignores the suspension
 			o.addSource(resource, template.Version)
 		}
-		chart.locate(source.HelmChart(template), o.Ref, "spec.chart.spec.version")
+		chart.locate(source.HelmChart(template.HelmChartSpec), o.Ref, "spec.chart.spec.version")
 		chart.Version = cmp.Or(chart.Version, "*")
 		return nil, nil
 	}
 	o.addSource(resource, source.Ref.Tag)
-	field := "spec.ref.tag"
-	if source.Ref.SemVer != "" {
-		field = "spec.ref.semver"
-	}
-	chart.locate(source.OCIChart(), ref, field)
-	chart.Version = cmp.Or(chart.Version, "latest")
-	chart.Deployed, _, _ = strings.Cut(chart.Deployed, "+") // Flux appends the digest
+	chart.locateOCI(source, ref, "spec")
 	return nil, nil
+}
+
+// secretOf returns the zero value if a source has no credentials.
+func secretOf(source deployer.SourceSpec, namespace string) Ref {
+	if source.SecretRef.Name == "" {
+		return Ref{}
+	}
+	return Ref{"Secret", namespace, source.SecretRef.Name}
+}
+
+// locateOCI sets the fields of a chart from the spec of an OCIRepository, which is in the given resource and field.
+func (c *Chart) locateOCI(source deployer.SourceSpec, resource Ref, field string) {
+	versionField := field + ".ref.tag"
+	if source.Ref.SemVer != "" {
+		versionField = field + ".ref.semver"
+	}
+
+	c.locate(source.OCIChart(), resource, versionField)
+	c.Version = cmp.Or(c.Version, "latest")
+	c.Deployed, _, _ = strings.Cut(c.Deployed, "+") // Flux appends the digest
 }

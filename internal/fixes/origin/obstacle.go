@@ -21,7 +21,7 @@ import (
 
 // byUrgency lists the causes in the order in which a person must remove them.
 var byUrgency = []candorv1alpha1.ObstacleCause{
-	candorv1alpha1.ObstacleSuspended, candorv1alpha1.ObstacleRolledBack, candorv1alpha1.ObstacleFailed,
+	candorv1alpha1.ObstacleSuspended, candorv1alpha1.ObstacleHydrationFailed, candorv1alpha1.ObstacleRolledBack, candorv1alpha1.ObstacleFailed,
 	candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks,
 }
 

@@ -67,6 +67,14 @@ func recordedArgo(name string) cluster {
 	return cluster{webApplication: gitopscrds.Recorded("application-" + name)}
 }
 
+func TestAFailedHydrationIsAnObstacle(t *testing.T) {
+	for phase, want := range map[string]string{"Hydrating": "", "Hydrated": "", "Failed": "HydrationFailed " + webApplication} {
+		c := cluster{webApplication: "{spec: {syncPolicy: {automated: {}}, sourceHydrator: {drySource: {repoURL: 'https://example.com/a/b'}}}, " +
+			"status: {sourceHydrator: {currentOperation: {phase: " + phase + "}}, " + listsWeb + "}}"}
+		NewWithT(t).Expect(c.describeObstacle(t, deploymentWith(tracked, "1.0.0"))).To(Equal(want), phase)
+	}
+}
+
 // recordedParent has an Application with automated sync, whose parameter has the given tag.
 func recordedParent(name, tag string) cluster {
 	c := recordedArgo("synced").with(webApplication, "metadata:\n", "metadata:\n  labels: {argocd.argoproj.io/instance: root}\n")

@@ -32,10 +32,14 @@ const (
 	KindApplication   = deployer.KindApplication
 )
 
+// The groups of the resources from which OLM creates operators. Their images come from catalogs instead of Git.
+const (
+	groupOLM   = "operators.coreos.com"
+	GroupOLMv1 = "olm.operatorframework.io"
+)
+
 const (
 	kindNamespace = "Namespace"
-	// olmGroup has the resources from which OLM creates operators. They come from catalogs instead of Git.
-	olmGroup = "operators.coreos.com"
 	// maxOwners limits the length of a chain of owners.
 	maxOwners = 3
 )
@@ -53,6 +57,9 @@ var apis = map[string]struct {
 	deployer.KindGitRepository:  {deployer.GroupSource, []string{"v1"}},
 	deployer.KindHelmRepository: {deployer.GroupSource, []string{"v1", "v1beta2"}},
 	deployer.KindOCIRepository:  {deployer.GroupSource, []string{"v1", "v1beta2"}},
+
+	deployer.KindExternalArtifact:  {deployer.GroupSource, []string{"v1"}},
+	deployer.KindArtifactGenerator: {deployer.GroupSourceExtensions, []string{"v1beta1"}},
 }
 
 // Ref identifies a resource.
@@ -146,6 +153,8 @@ type Problem struct {
 	Reason, Message string
 	// IsDenied is true if Candor was not allowed to read a resource, so the origin may still exist. Stored hashes omit it.
 	IsDenied bool `json:"-"`
+	// IsArtifact is true if the origin deploys an artifact that Candor cannot follow to Git.
+	IsArtifact bool `json:"-"`
 }
 
 // Error implements error.
@@ -208,7 +217,7 @@ func (f Finder) getOwner(ctx context.Context, o *unstructured.Unstructured) (*un
 	}
 	kind := schema.FromAPIVersionAndKind(reference.APIVersion, reference.Kind)
 	isBuiltIn := !strings.Contains(kind.Group, ".") || strings.HasSuffix(kind.Group, ".k8s.io")
-	if isBuiltIn || kind.Group == olmGroup {
+	if isBuiltIn || kind.Group == groupOLM || kind.Group == GroupOLMv1 {
 		return nil, nil
 	}
 	owner, err := f.Get(ctx, kind, o.GetNamespace(), reference.Name)

@@ -144,6 +144,36 @@ func TestAHelmReleaseOutsideGitStillHasItsChart(t *testing.T) {
 	}))
 }
 
+func TestAnInlineChartHasItsCredentialsInTheNamespaceOfTheRelease(t *testing.T) {
+	found := newFlux().with("HelmRelease flux/web", "spec: {chart: nginx, version: 2.x, sourceRef: {kind: HelmRepository, namespace: charts, name: public}}",
+		"kind: OCIRepository, spec: {url: 'oci://registry.example.com/charts/nginx', ref: {tag: 2.1.3}, secretRef: {name: login}}").find(t, helmMetadata)
+
+	g := NewWithT(t)
+	g.Expect(found.Problem).NotTo(HaveOccurred())
+	g.Expect(found.Release.Chart).To(Equal(origin.Chart{
+		Repository: "oci://registry.example.com/charts", Name: "nginx", Version: "2.1.3", Deployed: "2.1.3",
+		VersionIn: found.Ref, VersionField: "spec.chart.spec.ref.tag", Secret: origin.Ref{Kind: "Secret", Namespace: "flux", Name: "login"},
+	}))
+}
+
+func TestWhatKargoManagesNeedsAPromotion(t *testing.T) {
+	const staged = "annotations: {kargo.akuity.io/authorized-stage: 'shop:prod'}"
+	pinned := newArgo().with(webApplication, chartSource, "repoURL: 'https://example.com/a/b', targetRevision: "+strings.Repeat("a", 40))
+
+	for name, c := range map[string]cluster{
+		"a chart":    newArgo().with(webApplication, "labels:", staged+", labels:"),
+		"a commit":   pinned.with(webApplication, "labels:", staged+", labels:"),
+		"the parent": newArgo().with(rootApplication, "spec:", "metadata: {"+staged+"}, spec:"),
+	} {
+		NewWithT(t).Expect(c.find(t, tracked).Problem).To(And(HaveField("Reason", "PromotionRequired"), MatchError(ContainSubstring("shop:prod"))), name)
+	}
+}
+
+func TestAClusterExtensionIsNotRead(t *testing.T) {
+	const owned = "ownerReferences: [{apiVersion: olm.operatorframework.io/v1, kind: ClusterExtension, name: web, controller: true}]"
+	NewWithT(t).Expect(cluster{"ClusterExtension shop/web": forbidden}.find(t, owned)).To(BeNil())
+}
+
 func newArgo() cluster {
 	return cluster{
 		"Application argocd/web": `{metadata: {labels: {app.kubernetes.io/instance: root}}, status: {sync: {revision: 2.1.3}, ` + listsWeb + `},

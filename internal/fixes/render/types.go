@@ -21,6 +21,9 @@ const OmittedLookups = "cluster lookups"
 // values name. They can lack the registry or the whole repository, which the chart adds.
 const KindValues = "HelmValues"
 
+// AnnotationDirectory is set on a Kustomization in a Chain whose spec.path is in an artifact. It has the same directory's path in the Tree.
+const AnnotationDirectory = "render.candor.dev/directory"
+
 // Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
 type Resource = map[string]any
 
@@ -39,6 +42,8 @@ type Source struct {
 	RepoURL string
 	// IsChartElsewhere is true if the HelmRelease in Chain takes its chart from another Git repository or revision than the Tree.
 	IsChartElsewhere bool `json:",omitempty"`
+	// Downstream has the resources of Flux or Argo CD that deploy something built from this Source, such as an artifact. They are not rendered.
+	Downstream []Resource `json:",omitempty"`
 
 	// Path is a kustomization's directory, a chart's directory, a directory of manifests or one manifest. The root is ".".
 	Path string
@@ -99,6 +104,8 @@ type Rendering struct {
 	Frozen []string
 	// Omitted describes the inputs that were not available, such as "values from Secret db" or "cluster lookups".
 	Omitted []string
+	// LacksPlugin is true if an Application was rendered without its plugin, so Argo CD can get another result.
+	LacksPlugin bool `json:",omitempty"`
 	// Outranked maps inputs, such as those in Omitted, to a hash of the values that they can override. An edit that changes a hash may have no effect.
 	Outranked map[string]string
 	// LiveOverrides has the fields with one of the request's versions that a resource has in the cluster, but not in Git.

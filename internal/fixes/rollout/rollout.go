@@ -76,6 +76,8 @@ func AfterMerge(o *candorv1alpha1.Obstacle) Advice {
 		return toDeploy(resource+" is suspended.", resumeCommand(o))
 	case candorv1alpha1.ObstacleRolledBack:
 		return toInspect("The last upgrade of "+resource+" failed, and Flux rolled it back.", o)
+	case candorv1alpha1.ObstacleHydrationFailed:
+		return toInspect("The last hydration of "+resource+" failed, as its status.sourceHydrator shows.", o)
 	case candorv1alpha1.ObstacleFailed:
 		return toInspect("The last "+nameAttempt(o.Kind)+" of "+resource+" failed.", o)
 	default:
@@ -110,6 +112,9 @@ func argoCommand(verb string, o *candorv1alpha1.Obstacle) string {
 
 // inspectCommand does not use kubectl for an Application, which can be in another cluster.
 func inspectCommand(o *candorv1alpha1.Obstacle) string {
+	if o.Cause == candorv1alpha1.ObstacleHydrationFailed {
+		return argoCommand("get", o) + " -o yaml"
+	}
 	if o.Kind == deployer.KindApplication {
 		return argoCommand("get", o) + " --show-operation"
 	}
@@ -119,6 +124,9 @@ func inspectCommand(o *candorv1alpha1.Obstacle) string {
 func resumeCommand(o *candorv1alpha1.Obstacle) string {
 	if o.Kind == deployer.KindApplication {
 		return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/skip-reconcile-", o.Name, o.Namespace)
+	}
+	if o.Kind == deployer.KindArtifactGenerator {
+		return fmt.Sprintf("kubectl annotate artifactgenerator %s -n %s %s-", o.Name, o.Namespace, deployer.AnnotationReconcileGenerator)
 	}
 	kind := strings.ToLower(o.Kind)
 	if source, isSource := strings.CutSuffix(kind, "repository"); isSource {

@@ -117,7 +117,7 @@ var _ = It("follows an Application in a hub with a read-only kubeconfig", Label(
 		ObjectMeta: metav1.ObjectMeta{Namespace: role.Namespace, Name: role.Name}, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: role.Name},
 		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: account.Namespace, Name: account.Name}},
 	})
-	expectWith(token.Status.Token, "west", candorv1alpha1.ReasonOriginNotFound, "No Flux or Argo CD resource")
+	expectWith(token.Status.Token, "west", candorv1alpha1.ReasonOriginNotFound, "No Kustomization, HelmRelease or Application")
 	expectWith(token.Status.Token, "west, east", candorv1alpha1.ReasonPullRequestOpen, "")
 	Expect(git.File(u.Status.PullRequest.Branch, "live/web.yaml")).To(Equal("tag: 1.0.5\n"))
 	Expect(git.File(u.Status.PullRequest.Branch, "web/values.yaml")).To(Equal("tag: 1.0.0\n"))

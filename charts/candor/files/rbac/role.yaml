@@ -273,8 +273,15 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - source.extensions.fluxcd.io
+  resources:
+  - artifactgenerators
+  verbs:
+  - get
+- apiGroups:
   - source.toolkit.fluxcd.io
   resources:
+  - externalartifacts
   - gitrepositories
   - helmrepositories
   - ocirepositories

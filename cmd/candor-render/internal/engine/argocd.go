@@ -72,7 +72,7 @@ func (j *job) renderApplication(r, live resource) ([]resource, error) {
 		var found []resource
 		switch {
 		case source.IsChart():
-			found, err = j.renderArgoChart(a, source)
+			found, err = j.renderArgoSource(a, source)
 		case source.Path == "" && source.Ref != "":
 		case j.isInTree(source):
 			found, err = j.renderArgoPath(a, source)
@@ -106,15 +106,31 @@ func (j *job) recordAutomation(a application, all []resource) {
 	}
 }
 
-// renderArgoPath renders a source in the Tree with the tool that its options or its files select.
+// renderArgoPath renders a source in the Tree.
 func (j *job) renderArgoPath(a application, source deployer.ApplicationSource) ([]resource, error) {
-	directory := inRepository(source.Path)
-	source, err := j.applySourceFiles(a, directory, source)
-	switch {
-	case err != nil:
+	merged, err := j.applySourceFiles(a, inRepository(source.Path), source)
+	if err != nil {
 		return nil, err
-	case source.Plugin != nil:
-		return nil, refuse(render.Plugin, "Application %s needs a plugin, which Candor does not run. Set gitOpsRepo.path and yamlPath.", a.name())
+	}
+
+	// Argo CD does not let these files select another source.
+	merged.RepoURL, merged.Path, merged.Chart = source.RepoURL, source.Path, source.Chart
+	return j.renderArgoSource(a, merged)
+}
+
+func (j *job) renderArgoSource(a application, source deployer.ApplicationSource) ([]resource, error) {
+	if source.Plugin != nil {
+		return j.renderWithoutPlugin(a, source)
+	}
+	return j.renderWithTool(a, source)
+}
+
+// renderWithTool renders a source with the tool that its options or its files select.
+func (j *job) renderWithTool(a application, source deployer.ApplicationSource) ([]resource, error) {
+	directory := inRepository(source.Path)
+	switch {
+	case source.IsChart():
+		return j.renderArgoChart(a, source)
 	case hasOptions(source.Directory):
 		return j.renderArgoDirectory(a, directory, source.Directory)
 	case hasOptions(source.Helm) && j.isChart(directory):

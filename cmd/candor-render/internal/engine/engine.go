@@ -42,6 +42,8 @@ type job struct {
 	usedNetwork bool
 	// unread describes the latest submodule or file in Git LFS that the current step has needed.
 	unread string
+	// isStepOptional is true if the later steps can do without the current one.
+	isStepOptional bool
 }
 
 // Serve reads a render.Task, calls confine with its CPU time, and renders it.
@@ -93,8 +95,9 @@ func (j *job) renderSource() ([]resource, error) {
 	for i, fields := range j.Chain {
 		given := resource{fields: fields}
 		j.unread = ""
+		j.isStepOptional = i < j.Optional
 		last, err = j.renderLink(given, last)
-		if _, isRefusal := errors.AsType[*render.Error](err); isRefusal && i < j.Optional {
+		if _, isRefusal := errors.AsType[*render.Error](err); isRefusal && j.isStepOptional {
 			j.omit("the files of %s %s, which Candor cannot render", given.kind(), given.name())
 			j.usedNetwork = false
 			continue
@@ -116,7 +119,7 @@ func (j *job) renderLink(given resource, previous []resource) ([]resource, error
 	}
 	switch link.kind() {
 	case deployer.KindKustomization:
-		return j.renderFluxKustomization(link, given.namespace())
+		return j.renderFluxKustomization(link, given)
 	case deployer.KindHelmRelease:
 		return j.renderHelmRelease(link, given.namespace())
 	case deployer.KindApplicationSet:

@@ -21,13 +21,13 @@ import (
 // variableUse matches a variable with its default. The group is its name.
 var variableUse = regexp.MustCompile(`\$\{(\w+)[^}]*\}`)
 
-// renderFluxKustomization follows kustomize-controller. The namespace applies if the resource has none.
-func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource, error) {
+// renderFluxKustomization follows kustomize-controller. live is the Kustomization in the cluster.
+func (j *job) renderFluxKustomization(r, live resource) ([]resource, error) {
 	spec, err := follow[deployer.KustomizationSpec](j, r)
 	if err != nil {
 		return nil, err
 	}
-	directory := inRepository(spec.Path)
+	directory := inRepository(cmp.Or(live.annotation(render.AnnotationDirectory), spec.Path))
 	j.own(directory)
 	o, err := j.newOverlay(r, directory, spec.Overlay)
 	if err != nil {
@@ -46,7 +46,7 @@ func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource,
 	}
 	postBuild := spec.PostBuild
 	if len(postBuild.Substitute)+len(postBuild.SubstituteFrom) > 0 || postBuild.SubstituteStrategy == "Always" {
-		err = substitute(r, all, j.readVariables(postBuild, cmp.Or(r.namespace(), namespace), all))
+		err = substitute(r, all, j.readVariables(postBuild, cmp.Or(r.namespace(), live.namespace()), all))
 	}
 	j.recordIgnoredByFlux(r, spec, all)
 	return all, err

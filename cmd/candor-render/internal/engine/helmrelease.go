@@ -97,7 +97,7 @@ func valuesKey(reference deployer.DataReference) string {
 // loadFluxChart loads the chart of a release as source-controller packages it.
 func (j *job) loadFluxChart(r *release, hr deployer.HelmRelease) error {
 	reference := hr.ChartSource()
-	spec := hr.Spec.Chart.Spec
+	spec := hr.Spec.Chart.Spec.HelmChartSpec
 	var err error
 	if reference.Kind == deployer.KindHelmChart {
 		spec, err = readSource[deployer.HelmChartSpec](j, hr, reference)
@@ -123,7 +123,15 @@ func (j *job) loadFluxChart(r *release, hr deployer.HelmRelease) error {
 }
 
 func (j *job) findRemoteChart(hr deployer.HelmRelease, reference deployer.Reference, spec deployer.HelmChartSpec) (*render.Chart, error) {
-	source, err := readSource[deployer.SourceSpec](j, hr, reference)
+	source := hr.Spec.Chart.Spec.SourceSpec
+	if !hr.HasInlineSource() {
+		var err error
+		source, err = readSource[deployer.SourceSpec](j, hr, reference)
+		if err != nil {
+			return nil, err
+		}
+	}
+
 	chart := newChart(source.HelmChart(spec))
 	if reference.Kind == deployer.KindOCIRepository {
 		chart = newChart(source.OCIChart())
@@ -131,7 +139,7 @@ func (j *job) findRemoteChart(hr deployer.HelmRelease, reference deployer.Refere
 	if name := source.SecretRef.Name; name != "" {
 		chart.Secret = reference.Namespace + "/" + name
 	}
-	return chart, err
+	return chart, nil
 }
 
 // replaceDefaults replaces the chart's values.yaml with its valuesFiles, if it has any.

@@ -51,6 +51,8 @@ type fileSystem struct {
 	lastMissing string
 	// incomplete is a kustomization whose remote resources were omitted, or "".
 	incomplete string
+	// lacksSecrets is true if a generator of Secrets was omitted.
+	lacksSecrets bool
 	// prepared has the results of prepare, because a build can be repeated.
 	prepared map[string][]byte
 	// absent lists the IDs of the resources that a patch needs, and that may be among the omitted ones.
@@ -99,14 +101,17 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 		return nil, f.refusal
 	case f.job.usedNetwork:
 		return nil, render.NeedsRemote(description)
-	case err != nil && strings.Contains(err.Error(), "plugin"):
+	case err != nil && strings.Contains(err.Error(), "external plugin"):
 		return nil, refuse(render.Plugin, "The kustomization in %s needs a plugin, which Candor does not run. Change the image yourself.", description)
 	case err != nil && strings.Contains(err.Error(), fs.ErrNotExist.Error()) && f.lastMissing != "":
 		return nil, missing(f.lastMissing)
 	case f.incomplete != "" && (err != nil || built.Size() == 0): // a replacement or a generator can need a remote resource
 		return nil, render.NeedsRemote(f.incomplete)
-	case err != nil:
-		return nil, refuse(render.Invalid, "Kustomize cannot build %[1]s. Run kustomize build %[1]s to see the error.", description)
+	case err != nil && f.lacksSecrets && strings.Contains(err.Error(), "Secret"):
+		return nil, refuse(render.Plugin, "Kustomize cannot build %s without its encrypted Secrets, which Candor does not decrypt. "+
+			"Set gitOpsRepo.path and yamlPath, or change the image yourself.", description)
+	case err != nil: // Argo CD can run an older Kustomize, which accepts more
+		return nil, refuse(render.Invalid, "Kustomize cannot build %[1]s. Run kustomize build %[1]s with Kustomize 5 to see the error.", description)
 	}
 	var all []resource
 	for _, r := range built.Resources() {
@@ -194,7 +199,7 @@ func isKustomization(name string) bool {
 	return slices.Contains(konfig.RecognizedKustomizationFileNames(), path.Base(name))
 }
 
-// prepare omits remote resources, renders the charts for which Kustomize would start Helm, and applies the change.
+// prepare omits remote resources and encrypted Secrets, renders the charts for which Kustomize would start Helm, and applies the change.
 func (f *fileSystem) prepare(file string, content []byte) ([]byte, error) {
 	var k types.Kustomization
 	if k.Unmarshal(content) != nil {
@@ -206,6 +211,9 @@ func (f *fileSystem) prepare(file string, content []byte) ([]byte, error) {
 		return nil, render.NeedsRemote(file)
 	}
 	directory := path.Dir(file)
+	hasSecrets := f.job.omitSecretGenerators(directory, &k)
+	f.lacksSecrets = f.lacksSecrets || hasSecrets
+
 	charts, err := f.job.takeCharts(directory, &k)
 	if err != nil {
 		return nil, err
@@ -218,7 +226,7 @@ func (f *fileSystem) prepare(file string, content []byte) ([]byte, error) {
 		}
 		inflated = append(inflated, found...)
 	}
-	isReplaced := len(charts) > 0 || slices.ContainsFunc(k.Resources, isRemote)
+	isReplaced := hasSecrets || len(charts) > 0 || slices.ContainsFunc(k.Resources, isRemote)
 	isChanged := directory == f.root && f.change != nil
 	if !isReplaced && !isChanged {
 		return content, nil

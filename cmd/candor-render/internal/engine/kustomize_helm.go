@@ -6,8 +6,6 @@ package engine
 import (
 	"cmp"
 	"path"
-	"slices"
-	"strings"
 
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/kustomize/api/konfig"
@@ -33,38 +31,16 @@ func (j *job) takeCharts(directory string, k *types.Kustomization) ([]helmGenera
 		chart.Namespace = cmp.Or(chart.Namespace, k.Namespace)
 		charts = append(charts, helmGenerator{ptr.Deref(k.HelmGlobals, types.HelmGlobals{}), chart})
 	}
-	var others []string
-	for _, entry := range k.Generators {
-		generators := j.readGenerators(directory, entry)
-		if !slices.ContainsFunc(generators, isHelmGenerator) {
-			others = append(others, entry)
-			continue
-		}
-		for _, g := range generators {
-			if !isHelmGenerator(g) {
-				others = append(others, string(encodeResources([]resource{g})))
-				continue
-			}
-			chart, err := decode[helmGenerator](g, g.fields)
-			if err != nil {
-				return nil, err
-			}
-			charts = append(charts, chart)
-		}
-	}
 	k.HelmCharts = nil
-	k.Generators = others
-	return charts, nil
-}
 
-// readGenerators parses an item of generators, which is a path or has the YAML itself. Kustomize reports an item that is not valid.
-func (j *job) readGenerators(directory, entry string) []resource {
-	content := []byte(entry)
-	if !strings.Contains(entry, "\n") {
-		content = j.read(path.Join(directory, entry)).Content
+	for _, g := range j.takeGenerators(directory, k, isHelmGenerator) {
+		chart, err := decode[helmGenerator](g, g.fields)
+		if err != nil {
+			return nil, err
+		}
+		charts = append(charts, chart)
 	}
-	generators, _ := parseResources(content)
-	return generators
+	return charts, nil
 }
 
 // inflate renders a chart. Its paths are relative to the kustomization's directory.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// maxAbsent limits the number of remote resources that can have a patch. Each one costs another build.
+// maxAbsent limits the number of omitted resources that can have a patch. Each one costs another build.
 const maxAbsent = 32
 
 // unmatchedPatch matches the error for a strategic merge patch without a resource. Kustomize has no type for it.
@@ -22,7 +22,8 @@ var unmatchedPatch = regexp.MustCompile(`no matches for Id (\S+); failed to find
 
 // recordAbsent reports whether a build is worth repeating, because it has failed on a patch for a resource that may have been omitted.
 func (f *fileSystem) recordAbsent(err error) bool {
-	if err == nil || f.incomplete == "" || len(f.absent) == maxAbsent {
+	isComplete := f.incomplete == "" && !f.lacksSecrets
+	if err == nil || isComplete || len(f.absent) == maxAbsent {
 		return false
 	}
 	match := unmatchedPatch.FindStringSubmatch(err.Error())

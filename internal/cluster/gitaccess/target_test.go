@@ -1,0 +1,63 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitaccess
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
+	kargo := &origin.Problem{Reason: candorv1alpha1.ReasonPromotionRequired}
+	pinned := &origin.Problem{Reason: candorv1alpha1.ReasonSourcePinned}
+
+	for name, c := range map[string]struct {
+		branch, yamlPath        string
+		problem                 *origin.Problem
+		isRefused, isDownstream bool
+	}{
+		"the base branch":                 {branch: "main"},
+		"another branch":                  {branch: "rendered", isDownstream: true},
+		"an artifact":                     {problem: &origin.Problem{IsArtifact: true}, isDownstream: true},
+		"a commit":                        {problem: pinned, isRefused: true},
+		"a commit and a named value":      {problem: pinned, yamlPath: "tag"},
+		"Kargo":                           {problem: kargo, branch: "stage/prod", isRefused: true},
+		"a named value in Kargo's input":  {problem: kargo, branch: "stage/prod", yamlPath: "tag"},
+		"a named value in Kargo's output": {problem: kargo, branch: "main", yamlPath: "tag", isRefused: true},
+	} {
+		repo := &candorv1alpha1.GitOpsRepo{Provider: "github", Owner: "shop", Repo: "deploy", Paths: []string{"apps"}, Path: "a.yaml", YAMLPath: c.yamlPath}
+		s := Session{Client: &Client{}, Request: Request{Update: &candorv1alpha1.ImageUpdate{}, Settings: &imageupdate.Settings{GitOpsRepo: repo}}}
+
+		target := s.namedTarget(deployers.Deployment{Origin: &origin.Origin{
+			Git:     origin.Git{Repository: origin.Repository{Host: "github.com", Path: "shop/deploy"}, Branch: c.branch},
+			Source:  render.Source{Chain: []render.Resource{{"kind": "Application"}}},
+			Problem: c.problem,
+		}})
+
+		NewWithT(t).Expect(target.Refusal != nil).To(Equal(c.isRefused), name)
+		NewWithT(t).Expect(target.downstream != nil).To(Equal(c.isDownstream), name)
+	}
+}
+
+func TestAPromotionNamesTheOfferedVersion(t *testing.T) {
+	for want, status := range map[string]candorv1alpha1.ImageUpdateStatus{
+		"Promote 1.0.1 ":            {Proposal: &candorv1alpha1.Candidate{Tag: "1.0.1"}},
+		"Promote sha256:b ":         {Proposal: &candorv1alpha1.Candidate{Tag: "1.0.0", Digest: "sha256:b"}},
+		"Promote chart web 2.1.0 ":  {Proposal: &candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Name: "web", Version: "2.1.0"}}},
+		"trade-off, promote 1.0.1 ": {TradeOff: &candorv1alpha1.Candidate{Tag: "1.0.1"}},
+	} {
+		u := &candorv1alpha1.ImageUpdate{Status: status}
+		u.Spec.Image.Tag = "1.0.0"
+		s := Session{Client: &Client{}, Request: Request{Update: u}}
+
+		NewWithT(t).Expect(s.refuse(&origin.Problem{Reason: candorv1alpha1.ReasonPromotionRequired})).To(MatchError(ContainSubstring(want)))
+	}
+}
