@@ -140,7 +140,7 @@ func checkPolicies(c *Cluster, check *Check) {
 		check.addIfTrue(Warning, s, candorv1alpha1.ConditionFieldsWithoutEffect)
 		for _, omission := range p.Status.Omitted {
 			if omission.Reason == policy.ReasonRejected {
-				check.add(Failed, s.name, fmt.Sprintf("Candor cannot write %s. %s", strings.TrimSuffix(omission.Example, "."), omission.Remedy))
+				check.add(Failed, s.name, fmt.Sprintf("Writes to Findings fail. %s. %s", strings.TrimSuffix(omission.Example, "."), omission.Remedy))
 				continue
 			}
 			check.add(Warning, s.name, describeOmission(omission))

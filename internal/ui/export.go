@@ -177,6 +177,7 @@ func (e *Export) describeScope() {
 	}
 	e.Notes = append(e.Notes,
 		"Deleted namespaces are not included. Findings that have been stale for the whole retention period can be missing too.",
+		"Of repeated runs with the same image repository and entries, only some are included.",
 		"Only entries that a policy selects are included. Images, packages, titles and owners are known only for the time of the export.",
 		"The time to fix omits the time during which a vulnerability was suppressed.")
 }
