@@ -80,6 +80,7 @@ func startManager(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server
 	config, err := cluster.ManagerConfig(t.Context())
 	g.Expect(err).NotTo(HaveOccurred())
 	o := app.DefaultOptions()
+	o.Memory.Container = 512 << 20
 	o.HealthProbeBindAddress, o.LeaderElect, o.LeaderElectionNamespace = "0", true, "candor-system"
 	o.Models.KeyDir = t.TempDir()
 	g.Expect(os.WriteFile(filepath.Join(o.Models.KeyDir, "anthropic-api-key"), []byte(modelKey), 0o600)).To(Succeed())
