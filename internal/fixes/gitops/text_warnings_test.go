@@ -13,6 +13,18 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
+func TestAPullRequestForAChartWarnsIfItsEditIsNotVerified(t *testing.T) {
+	u := &candorv1alpha1.ImageUpdate{}
+	u.Status.Proposal = &candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Name: "web", Version: "2.0.1"}}
+	describe := func(isVerified bool) string {
+		return Body(Description{Update: u, Edit: manifest.Result{Places: []manifest.Place{{File: "Chart.yaml"}}, IsVerified: isVerified}})
+	}
+
+	g := NewWithT(t)
+	g.Expect(describe(false)).To(ContainSubstring("not verified"))
+	g.Expect(describe(true)).NotTo(ContainSubstring("not verified"))
+}
+
 func TestAPullRequestWarnsIfAnApplicationSetSharesTheEdit(t *testing.T) {
 	u := &candorv1alpha1.ImageUpdate{Status: candorv1alpha1.ImageUpdateStatus{Proposal: &candorv1alpha1.Candidate{Tag: "2"}}}
 	describe := func(file string, changesTemplate bool) string {

@@ -15,8 +15,8 @@ import (
 
 var apiVersions = map[string]string{
 	"Kustomization": "kustomize.toolkit.fluxcd.io/v1", "HelmRelease": "helm.toolkit.fluxcd.io/v2", "Application": "argoproj.io/v1alpha1",
-	"ApplicationSet": "argoproj.io/v1alpha1",
-	"GitRepository":  "source.toolkit.fluxcd.io/v1", "HelmRepository": "source.toolkit.fluxcd.io/v1", "OCIRepository": "source.toolkit.fluxcd.io/v1",
+	"ApplicationSet": "argoproj.io/v1alpha1", "ArtifactGenerator": "source.extensions.fluxcd.io/v1beta1", "ExternalArtifact": "source.toolkit.fluxcd.io/v1",
+	"GitRepository": "source.toolkit.fluxcd.io/v1", "HelmRepository": "source.toolkit.fluxcd.io/v1", "OCIRepository": "source.toolkit.fluxcd.io/v1",
 }
 
 // For returns the CRDs of the given kinds. They have no status subresource, so a test can create a resource with its status.

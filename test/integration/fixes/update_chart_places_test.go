@@ -71,6 +71,22 @@ status: {inventory: {entries: [{id: $NAMESPACE_store_helm.toolkit.fluxcd.io_Helm
 	}
 }
 
+// withGenerator has a Kustomization apply a HelmRelease with an inline chart, from an artifact that is copied from Git.
+func withGenerator(ctx context.Context, t *store) {
+	const release = "spec:\n  chart: {kind: OCIRepository, spec: {url: 'oci://$REGISTRY/charts/store', ref: {tag: 1.0.0}}}\n"
+	t.commit(map[string]string{"apps/release.yaml": manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "store", release)})
+
+	t.create(ctx, "GitRepository", "deploy", `spec: {url: "$GIT", ref: {branch: main}}`)
+	t.create(ctx, "ArtifactGenerator", "split", `{status: {inventory: [{namespace: $NAMESPACE, name: apps}]},
+spec: {sources: [{alias: git, kind: GitRepository, name: deploy}], artifacts: [{name: apps, copy: [{from: "@git/apps/**", to: "@artifact/"}]}]}}`)
+	t.create(ctx, "ExternalArtifact", "apps", "spec: {sourceRef: {kind: ArtifactGenerator, name: split}}")
+	t.create(ctx, "Kustomization", "apps", `{spec: {sourceRef: {kind: ExternalArtifact, name: apps}},
+status: {inventory: {entries: [{id: $NAMESPACE_store_helm.toolkit.fluxcd.io_HelmRelease}]}}}`)
+	t.create(ctx, "HelmRelease", "store", release+"status: {history: [{chartVersion: 1.0.0}]}\n"+
+		"metadata: {labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: $NAMESPACE}}")
+	t.runHelmRelease(ctx)
+}
+
 func (t *store) runApplication(ctx context.Context) {
 	t.runWorkloads(ctx, nil, map[string]string{"argocd.argoproj.io/tracking-id": "store:apps/StatefulSet:" + t.name + "/front"})
 }
@@ -130,6 +146,7 @@ var _ = DescribeTable("A release gets one pull request that changes only the ver
 	Entry("in an OCIRepository", withFlux("OCIRepository", ociRepository, ociRelease), "apps/source.yaml", "tag: 1.0.0", " in apps/source.yaml"),
 	Entry("in an OCIRepository with a digest", withFlux("OCIRepository", ociRepository+"    digest: $DIGEST\n", ociRelease),
 		"apps/source.yaml", "tag: 1.0.0", " in apps/source.yaml"),
+	Entry("in an inline chart from a generated artifact", withGenerator, "apps/release.yaml", "tag: 1.0.0", ""),
 	Entry("in an Application", withAppOfApps, "apps/store.yaml", "targetRevision: 1.0.0", ""),
 	Entry("in a dependency in Chart.yaml", withArgoCD(map[string]string{"shop/Chart.yaml": umbrella}), "shop/Chart.yaml", "  version: 1.0.0", ""),
 	Entry("in helmCharts", withArgoCD(map[string]string{"shop/kustomization.yaml": kustomization}), "shop/kustomization.yaml", "version: 1.0.0", ""),

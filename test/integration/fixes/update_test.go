@@ -60,7 +60,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	SetDefaultEventuallyTimeout(3 * time.Minute) // for a busy machine; await limits the time on the manager's clock
 	cluster = suite.Start(ctx)
 	renderer = rendertest.Renderer(GinkgoT())
-	for _, crd := range gitopscrds.For("Kustomization", "HelmRelease", "Application", "GitRepository", "HelmRepository", "OCIRepository") {
+	for _, crd := range gitopscrds.For("Kustomization", "HelmRelease", "Application", "GitRepository", "HelmRepository", "OCIRepository",
+		"ExternalArtifact", "ArtifactGenerator") {
 		cluster.Create(ctx, crd)
 	}
 	Expect(cluster.InstallTrivyCRDs(ctx)).To(Succeed())
