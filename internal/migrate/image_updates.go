@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
@@ -47,9 +48,31 @@ func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 			status.Candidates[i] = imageupdate.WithoutVerdict(c)
 		}
 	}
+	markSkippedMinors(status.Candidates)
 	// An open pull request stays open until the new verdict, but is not ready to merge.
 	if status.Proposal != nil && imageupdate.MayBeLopsided(*status.Proposal) {
 		status.Proposal = nil
+	}
+}
+
+// markSkippedMinors keeps the limit of versions before 0.11.0 until the next search. They stored no step, and no chart could skip the minor
+// version of another candidate, as the version from another tool's pull request can.
+func markSkippedMinors(candidates []candorv1alpha1.Candidate) {
+	var unmarked []*candorv1alpha1.ChartUpdate
+	var versions []charts.Version
+	for _, c := range candidates {
+		if c.Chart != nil && c.Chart.Step == "" {
+			unmarked = append(unmarked, c.Chart)
+			versions = append(versions, charts.Version{Version: c.Chart.Version})
+		}
+	}
+
+	for _, chart := range unmarked {
+		upgrades := charts.NewUpgrades(versions, chart.CurrentVersion, "")
+		upgrades.MovesStepwise = true
+		if step := upgrades.StepTo(chart.Version); step == candorv1alpha1.ChartStepSkipsMinor {
+			chart.Step = step
+		}
 	}
 }
 

@@ -4,6 +4,7 @@
 package triage
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -17,32 +18,50 @@ type Remedies struct {
 	index    nextstep.Index
 	findings sets.Set[*candorv1alpha1.Finding]
 	updates  sets.Set[*candorv1alpha1.ImageUpdate]
+	// later holds the ImageUpdates whose own step leaves a vulnerability that a release beyond the scope removes.
+	later sets.Set[*candorv1alpha1.ImageUpdate]
 }
 
 // NewRemedies returns an empty collection.
 func NewRemedies(index nextstep.Index) *Remedies {
-	return &Remedies{index, sets.New[*candorv1alpha1.Finding](), sets.New[*candorv1alpha1.ImageUpdate]()}
+	return &Remedies{index, sets.New[*candorv1alpha1.Finding](), sets.New[*candorv1alpha1.ImageUpdate](), sets.New[*candorv1alpha1.ImageUpdate]()}
 }
 
 // Add collects the update that removes a vulnerability from a Finding's container, and returns its version. The result is empty unless a
 // scan has proven the removal.
 func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string {
 	u := r.index.For(f)
-	version := u.VersionWithout(id, hasFix)
-	if version != "" {
+	if version := u.VersionWithout(id, hasFix); version != "" {
 		r.findings.Insert(f)
 		r.updates.Insert(u.Resource)
+		return version
+	}
+
+	version := u.LaterVersionWithout(id)
+	if version != "" {
+		r.findings.Insert(f)
+		r.later.Insert(u.Resource)
 	}
 	return version
 }
 
 // Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.
 func (r *Remedies) Rows(now time.Time) []*UpdateRow {
+	selected := r.findings.UnsortedList()
+	rows := slices.Concat(
+		listUpdates(copyUpdates(r.updates), selected, nextstep.Of, now),
+		listUpdates(copyUpdates(r.later), selected, nextstep.OfLaterRelease, now),
+	)
+	slices.SortStableFunc(rows, CompareUpdates)
+	return rows
+}
+
+func copyUpdates(set sets.Set[*candorv1alpha1.ImageUpdate]) []candorv1alpha1.ImageUpdate {
 	var updates []candorv1alpha1.ImageUpdate
-	for u := range r.updates {
+	for u := range set {
 		updates = append(updates, *u)
 	}
-	return ListUpdates(updates, r.findings.UnsortedList(), now)
+	return updates
 }
 
 // AddOccurrences calls Add for each occurrence whose container has one of the Findings, and sets its Update.

@@ -35,6 +35,8 @@ type UpdateRow struct {
 	Removed   *candorv1alpha1.VulnerabilitySet `json:"removed,omitempty"`
 	Added     *candorv1alpha1.VulnerabilitySet `json:"added,omitempty"`
 	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
+	// UpdateType is set together with Version.
+	UpdateType imageupdate.UpdateType `json:"updateType,omitempty"`
 	// IsNew is true if the Candidate is younger than the minimum age, and does not wait because it removes an exploited vulnerability.
 	IsNew bool `json:"new,omitempty"`
 	// ImageSeverity is that of the most severe Finding. Tables show it, so that they agree with the list of Findings.
@@ -62,15 +64,17 @@ type UpdateRow struct {
 }
 
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
-func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
-	row := &UpdateRow{Step: nextstep.Of(u)}
+func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow { return newUpdateRow(u, nextstep.Of(u)) }
+
+func newUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow {
+	row := &UpdateRow{Step: step}
 	if row.State == nextstep.Ready {
 		row.Commit = judgment.JudgedCommit(u.Status.PullRequest)
 		row.IsVerified = u.Status.PullRequest.Verified
 	}
 
 	image, proposal := u.Spec.Image, row.Candidate
-	if chart := chartOf(u); chart != nil {
+	if chart := chartOf(u, row.Step); chart != nil {
 		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
 	} else {
 		row.Image = formatImage(candorv1alpha1.Artifact{Registry: image.Registry, Repository: image.Repository})
@@ -80,6 +84,7 @@ func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 		return row
 	}
 	row.Version, row.Removed, row.Added, row.Remaining = proposal.Version(), proposal.Removed, proposal.Added, proposal.Remaining
+	row.UpdateType = imageupdate.TypeOf(u, proposal)
 	row.IsNew = imageupdate.IsProposedEarly(proposal)
 	if row.Version == row.CurrentVersion {
 		row.Version += "@" + proposal.Digest
@@ -87,16 +92,27 @@ func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 	return row
 }
 
-func chartOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
-	if u.Status.Offer() != nil {
-		return u.Status.Offer().Chart
+// chartOf returns nil if the row stands for an image. Without a version for the whole release, each of its images has a step of its own.
+func chartOf(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *candorv1alpha1.ChartUpdate {
+	switch {
+	case step.Candidate != nil:
+		return step.Candidate.Chart
+	case step.IsAdvice(), step.HasInterimAdvice():
+		return nil
+	default:
+		return imageupdate.ReleaseOf(u)
 	}
-	return imageupdate.ReleaseOf(u)
 }
 
 // ListUpdates returns the rows for the ImageUpdates that name one of the selected Findings, most urgent first. The images of a chart's
 // release share a row. So do the namespaces that run an image, unless their next steps differ.
 func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*UpdateRow {
+	return listUpdates(updates, selected, nextstep.Of, now)
+}
+
+func listUpdates(
+	updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, stepOf func(*candorv1alpha1.ImageUpdate) nextstep.Step, now time.Time,
+) []*UpdateRow {
 	byName := make(map[types.NamespacedName]*candorv1alpha1.Finding, len(selected))
 	for _, f := range selected {
 		byName[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}] = f
@@ -113,7 +129,7 @@ func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha
 		if len(own) == 0 || u.Status.State == candorv1alpha1.UpdateObsolete {
 			continue
 		}
-		row := NewUpdateRow(u)
+		row := newUpdateRow(u, stepOf(u))
 		key := row.key(u)
 		if byKey[key] == nil {
 			byKey[key] = row
@@ -154,11 +170,11 @@ type updateKey struct {
 }
 
 func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
-	if chart := chartOf(u); chart != nil {
+	if chart := chartOf(u, r.Step); chart != nil {
 		return updateKey{subject: u.Namespace + " " + chart.Release, to: r.Version}
 	}
 	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, pullRequest: r.PullRequest}
-	key.message = r.Lead.String() + r.Message + r.DescribeLeft()
+	key.message = r.Lead.String() + r.Message + r.DescribeLeft() + r.Later
 	for _, other := range r.Others {
 		key.message += other.Sentence.String()
 	}

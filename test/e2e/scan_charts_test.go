@@ -127,7 +127,8 @@ var _ = Describe("A Helm release whose chart sets the images", Label("trivy", "s
 		Expect(update.Status.Candidates).To(HaveExactElements(
 			And(HaveField("Chart.Version", "1.0.2"), HaveField("Verdict", candorv1alpha1.VerdictRejected),
 				HaveField("Message", "Chart version 1.0.2 removes 2 vulnerabilities (1 critical, 1 high), but adds CVE-2098-1005 (CRITICAL) in worker 7.0.1.")),
-			And(HaveField("Chart.Version", "1.0.1"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))
+			And(HaveField("Chart.Version", "1.0.1"), HaveField("Verdict", candorv1alpha1.VerdictBetter)),
+			And(HaveField("Chart.Version", "2.0.0"), HaveField("Verdict", candorv1alpha1.VerdictSkipped))))
 		Expect(update.Status.Conditions).To(ContainElement(
 			HaveField("Message", "store 1.0.0 → 1.0.1 changes 1 image, removes 2 vulnerabilities and adds none.")))
 		Expect(repository.PullRequests()).To(HaveExactElements(And(

@@ -217,6 +217,7 @@ func expectPullRequest(ctx context.Context, repository *gitea.Repository, namesp
 	GinkgoHelper()
 	update := waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 	Expect(update.Status.Candidates).To(ConsistOf(
+		And(HaveField("Tag", "2.0.0"), HaveField("Verdict", candorv1alpha1.VerdictSkipped)),
 		And(HaveField("Tag", "1.0.1"), HaveField("Verdict", candorv1alpha1.VerdictBetter),
 			HaveField("Removed.Top", HaveExactElements(HaveField("ID", "CVE-2098-1001"), HaveField("ID", "CVE-2098-1002"))),
 			HaveField("Added.Total", BeZero())),

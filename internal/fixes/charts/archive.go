@@ -26,6 +26,13 @@ const (
 
 var errExpandsTooFar = fmt.Errorf("expands to more than %d MiB", maxExpandedBytes>>20)
 
+// Application is what a Chart.yaml states about the software. Candor does not keep it for all versions in an index.
+type Application struct {
+	Version string `yaml:"appVersion"`
+	// Sources holds untrusted addresses.
+	Sources []string `yaml:"sources"`
+}
+
 // inspect checks an archive without keeping its expanded contents, and reads its metadata.
 func inspect(source Source, listed Version, data []byte) (Archive, error) {
 	remaining := int64(maxExpandedBytes)
@@ -47,7 +54,10 @@ func inspect(source Source, listed Version, data []byte) (Archive, error) {
 	if own.Digest == "" {
 		own.Digest = digestOf(data)
 	}
-	return Archive{own, data}, nil
+
+	var application Application
+	_ = yaml.Unmarshal(chartFile, &application) // Helm reports a malformed field when it renders the chart
+	return Archive{own, application, data}, nil
 }
 
 func digestOf(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }

@@ -69,6 +69,7 @@ type Secret struct {
 type Archive struct {
 	// Version has the metadata from the archive's Chart.yaml.
 	Version
+	Application Application
 	// Data holds the compressed tar file. Callers must not modify it.
 	Data []byte
 }

@@ -8,8 +8,6 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
-
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
 // maxVersionLength is the length of the longest tag.
@@ -84,36 +82,4 @@ func newestFirst(versions []Version, keep func(*semver.Version) bool) []Version 
 	}
 	slices.SortStableFunc(kept, func(a, b Version) int { return parsed[b.Version].Compare(parsed[a.Version]) })
 	return slices.CompactFunc(kept, func(a, b Version) bool { return parsed[a.Version].Equal(parsed[b.Version]) })
-}
-
-// Newer returns the releases that follow current, support the version of Kubernetes, and are not deprecated. The scope Minor adds only the
-// next minor version, because many charts support no larger step. The newest patch of each minor version comes first, starting with the
-// running one. The others follow from newest to oldest.
-func Newer(versions []Version, current string, scope candorv1alpha1.UpdateScope, kubernetes string) []Version {
-	base, err := semver.NewVersion(current)
-	if err != nil {
-		return nil
-	}
-	newer := newestFirst(versions, func(v *semver.Version) bool {
-		isRelease := v.Prerelease() == "" && IsExact(v.Original()) && len(v.Original()) <= maxVersionLength
-		return isRelease && v.Major() == base.Major() && v.GreaterThan(base)
-	})
-	minorOf := func(v Version) uint64 { return semver.MustParse(v.Version).Minor() }
-	lastMinor := base.Minor()
-	for _, v := range newer { // ends with the lowest one
-		if scope == candorv1alpha1.UpdateScopeMinor && minorOf(v) > base.Minor() {
-			lastMinor = minorOf(v)
-		}
-	}
-	var newest, older []Version
-	for _, v := range newer {
-		switch {
-		case minorOf(v) > lastMinor || v.Deprecated || !v.Supports(kubernetes):
-		case len(newest) == 0 || minorOf(v) != minorOf(newest[0]):
-			newest = slices.Insert(newest, 0, v)
-		default:
-			older = append(older, v)
-		}
-	}
-	return append(newest, older...)
 }

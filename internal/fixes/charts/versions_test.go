@@ -41,6 +41,8 @@ func TestNewerVersionsStayWithinTheScopeAndSkipUnusableOnes(t *testing.T) {
 		{"0.4.1", candorv1alpha1.UpdateScopePatch, "0.4.2"},
 		{"latest", candorv1alpha1.UpdateScopeMinor, ""},
 	} {
-		NewWithT(t).Expect(names(Newer(versions, c.current, c.scope, "v1.34.3-eks-1"))).To(Equal(c.want), "%v", c)
+		upgrades := NewUpgrades(versions, c.current, "v1.34.3-eks-1")
+		upgrades.MovesStepwise = true
+		NewWithT(t).Expect(strings.Join(upgrades.Within(c.scope), " ")).To(Equal(c.want), "%v", c)
 	}
 }

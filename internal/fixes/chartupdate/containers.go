@@ -21,26 +21,31 @@ import (
 // maxImages is the maximum number of images that a candidate can change.
 const maxImages = 16
 
-// Container is a container in a rendering, or a field of a custom resource that has an image.
+// Container is a container in a rendering, or an argument or a field of a custom resource that has an image.
 type Container struct {
 	Kind, Namespace, Workload, Name string
 	// Image has no Repository if the reference is invalid.
 	Image candorv1alpha1.Artifact
 	// chart is zero unless a downloaded chart yields the container.
 	chart render.Chart
+	// argumentHash is the render.HashValue of the reference in an argument, and is otherwise empty.
+	argumentHash string
 }
 
 // String formats c for messages, such as "container app of Deployment web".
 func (c Container) String() string {
 	noun := "container"
-	if c.IsField() {
+	switch {
+	case c.argumentHash != "":
+		noun = "the argument for"
+	case c.IsField():
 		noun = "field"
 	}
 	return fault.OneLine(fmt.Sprintf("%s %s of %s %s", noun, c.Name, c.Kind, c.Workload), 160)
 }
 
-// IsField reports whether Name is a path such as spec.image. The name of a container has no dot.
-func (c Container) IsField() bool { return strings.HasPrefix(c.Name, "spec.") }
+// IsField reports whether c is an argument, or its Name is a path such as spec.image. The name of a container has no dot.
+func (c Container) IsField() bool { return c.argumentHash != "" || strings.HasPrefix(c.Name, "spec.") }
 
 // Change is an image that a candidate replaces. Its images have a digest only if the chart sets one.
 type Change struct {
@@ -81,7 +86,8 @@ func containersOf(r *render.Rendering, namespace string) []Container {
 		for _, image := range slices.Concat(o.Images, o.Operands) {
 			if image.Container != "" {
 				containers = append(containers, Container{
-					o.Kind, cmp.Or(o.Namespace, namespace), o.Name, image.Container, parseImage(image.Reference), ptr.Deref(o.Chart, render.Chart{}),
+					Kind: o.Kind, Namespace: cmp.Or(o.Namespace, namespace), Workload: o.Name, Name: image.Container,
+					Image: parseImage(image.Reference), chart: ptr.Deref(o.Chart, render.Chart{}),
 				})
 			}
 		}
@@ -96,6 +102,18 @@ func (c Container) isSame(other Container) bool {
 // isRenamedJob reports whether two containers may be the same one in a Job, whose name often has the chart's version or a random suffix.
 func (c Container) isRenamedJob(other Container) bool {
 	return c.Kind == "Job" && other.Kind == "Job" && c.Namespace == other.Namespace && c.Name == other.Name && c.Image.Repository == other.Image.Repository
+}
+
+// findSuccessor returns the image that a container has in another version, or zero. A major version often renames its workloads, so the
+// repository identifies the container then.
+func findSuccessor(old Container, after []Container) candorv1alpha1.Artifact {
+	hasSameRepository := func(c Container) bool { return c.Image.Repository == old.Image.Repository }
+	for _, matches := range []func(Container) bool{old.isSame, hasSameRepository} {
+		if i := slices.IndexFunc(after, matches); i >= 0 && after[i].Image.Repository != "" {
+			return after[i].Image
+		}
+	}
+	return candorv1alpha1.Artifact{}
 }
 
 // pair returns the images that differ between two renderings, or a phrase such as "adds container proxy of Deployment web".

@@ -22,7 +22,7 @@ const maxCachedBytes, bytesPerRendering, bytesPerItem = 4 << 20, 1024, 256
 
 // rendering is what the search keeps of a render.Rendering. It is never modified.
 type rendering struct {
-	containers                   []Container
+	containers, arguments        []Container
 	files, omitted, schemaErrors []string
 	charts                       []usedChart
 	hints                        []hint
@@ -40,6 +40,22 @@ type usedChart struct {
 	version  charts.Version
 	// listed is the version as the repository listed it.
 	listed charts.Version
+	// appVersion and source can be empty.
+	appVersion, source string
+}
+
+func (c usedChart) mayFollowApplication() bool {
+	return charts.MayFollowApplication(c.version.Version, c.appVersion)
+}
+
+// findChart returns the zero value if the rendering has failed before it requested the chart.
+func (r *rendering) findChart(requested render.Chart) usedChart {
+	for _, used := range r.charts {
+		if used.requested == requested {
+			return used
+		}
+	}
+	return usedChart{}
 }
 
 // variant replaces one chart of the release. The zero value replaces none.
@@ -70,7 +86,8 @@ func (s *search) render(ctx context.Context, inputs string, v variant) (*renderi
 		}
 		r, err := s.runRenderer(ctx, v)
 		if r != nil {
-			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*(len(r.containers)+len(r.hints)+len(r.files)+len(r.charts)+len(r.schemaErrors)))
+			items := len(r.containers) + len(r.arguments) + len(r.hints) + len(r.files) + len(r.charts) + len(r.schemaErrors)
+			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*items)
 		}
 		return r, err
 	})
@@ -134,6 +151,7 @@ func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error)
 		return nil, err
 	}
 	r.hints = hintsOf(result)
+	r.arguments = argumentsOf(result, s.Namespace)
 	r.containers, r.files, r.omitted, r.schemaErrors = containersOf(result, s.Namespace), result.Files, result.Omitted, result.SchemaErrors
 	return r, nil
 }
@@ -157,5 +175,7 @@ func (s *search) fetch(ctx context.Context, chart render.Chart, v variant) (used
 	}
 	archive, err := s.charts.Archive(ctx, source, used.selector)
 	used.version = archive.Version
+	used.appVersion = fault.OneLine(archive.Application.Version, 128)
+	used.source = chooseSource(source.ChartName(), archive.Application.Sources)
 	return used, archive, err
 }

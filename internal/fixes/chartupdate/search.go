@@ -67,6 +67,10 @@ type Query struct {
 	Image      candorv1alpha1.Artifact
 	Containers []candorv1alpha1.AffectedContainer
 	Scope      candorv1alpha1.UpdateScope
+	// IsExploited is true if the image has an exploited vulnerability with a fix, so that versions beyond the Scope can be worth a scan.
+	IsExploited bool
+	// ListRunning, if set, returns the other images that run in the Namespace. It is called only if the chart passes an image as an argument.
+	ListRunning func(context.Context) ([]candorv1alpha1.Artifact, error)
 	// Pinned, if set, is a version that remains a candidate even if newer ones exist.
 	Pinned string
 	// Kept is like Pinned, but the version gets the last place.
@@ -89,9 +93,10 @@ type Result struct {
 	Containers []Container
 	// Release is equal for all images of the release.
 	Release string
-	// Newer is the number of versions within the scope. HasMinor is true if the scope Minor has more.
-	Newer      int
-	HasMinor   bool
+	// Newer is the number of versions within the scope.
+	Newer int
+	// Newest is the newest usable version, which is the deployed one or among the Candidates. It is empty if it is unknown.
+	Newest     string
 	Candidates []Candidate
 }
 
@@ -106,23 +111,6 @@ func (r *Result) Unread() []string {
 	return versions
 }
 
-// Candidate is a newer version of the chart.
-type Candidate struct {
-	Version string
-	Changes []Change
-	// NotCompared names the images that can change too, although Changes cannot show it. It can be empty.
-	NotCompared string
-	// Verdict is set if the version needs no scan. Message explains it, and Reason is the condition's reason if it is Unknown.
-	Verdict         candorv1alpha1.Verdict
-	Reason, Message string
-	// IsUnread is true if the verdict is Unknown only because Candor could not read the chart or an image.
-	IsUnread bool
-	// ChangesNoImage is true if the verdict is Rejected only because all images stay the same.
-	ChangesNoImage bool
-	// IsOther is true if the version is a candidate only because another pull request sets it.
-	IsOther bool
-}
-
 type search struct {
 	*Finder
 	Query
@@ -130,6 +118,8 @@ type search struct {
 	// base is the rendering of the deployed version, and affected holds its containers that have the running image.
 	base     *rendering
 	affected []Container
+	// passed holds the arguments of base whose images run.
+	passed []Container
 	// inputs identifies the contents of the files that base has read.
 	inputs string
 	// isMentioned is true if the user's values or files contain the image's tag or digest.
@@ -151,8 +141,6 @@ func (f *Finder) Find(ctx context.Context, q Query) (*Result, error) {
 		return nil, err
 	case isFault: // a pinned tag does not need the chart
 		return nil, nil
-	case result != nil && !s.changesTag(result): // the values pin the tag
-		return nil, nil
 	default:
 		return result, err
 	}
@@ -169,6 +157,10 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	if err := s.readFiles(ctx); err != nil {
 		return nil, err
 	}
+	if err := s.findPassed(ctx); err != nil {
+		return nil, err
+	}
+	s.base = s.base.withArguments(s.passed)
 	if err := s.reproduce(); err != nil {
 		return nil, err
 	}
@@ -217,6 +209,9 @@ func mentions(file []byte, image candorv1alpha1.Artifact, chartVersions ...strin
 // changesTag reports whether a candidate shows that the values do not pin the image. A chart can add its own digest to a pinned tag.
 func (s *search) changesTag(result *Result) bool {
 	for _, c := range result.Candidates {
+		if c.IsDistant && !c.IsOther { // it may only have renamed the value
+			continue
+		}
 		for _, change := range c.Changes {
 			isAffected := slices.ContainsFunc(change.Containers, func(c Container) bool { return slices.Contains(s.affected, c) })
 			isDigestKept := change.From.Digest != "" && change.From.Digest == change.To.Digest
@@ -262,7 +257,7 @@ func (s *search) reproduce() error {
 	}
 }
 
-// findOperands returns the fields of custom resources that have the running image, if an operator can have created its workloads.
+// findOperands returns the arguments and the fields of custom resources that have the running image, if an operator can have created its workloads.
 func (s *search) findOperands() []Container {
 	var fields []Container
 	for _, c := range s.base.containers {
@@ -287,63 +282,6 @@ func notReproduced(format string, values ...any) error {
 	return &fault.Fault{Kind: fault.Wait, After: reproduceDelay, Reason: candorv1alpha1.ReasonChartNotReproduced, Err: fmt.Errorf(format, values...)}
 }
 
-func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, error) {
-	source, err := s.Open(ctx, chart.requested)
-	if err != nil {
-		return nil, err
-	}
-	versions, err := s.charts.Versions(ctx, source, s.Freshness)
-	if err != nil {
-		return nil, err
-	}
-	current := chart.version.Version
-	newer := charts.Newer(versions, current, s.Scope, s.Source.KubeVersion)
-	result := &Result{
-		Name: source.ChartName(), Repository: source.Repository(), CurrentVersion: fault.OneLine(current, 128), Newer: len(newer),
-		Release: s.releaseOf(source), HasMinor: len(charts.Newer(versions, current, candorv1alpha1.UpdateScopeMinor, s.Source.KubeVersion)) > len(newer),
-	}
-	result.Omitted, result.Containers = fault.OneLine(strings.Join(s.base.omitted, ", "), 300), s.base.containers
-	if i := slices.IndexFunc(newer, func(v charts.Version) bool { return v.Version == s.Pinned }); i > 0 {
-		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
-	}
-	newer = imageupdate.KeepWithin(newer, imageupdate.MaxCandidates, func(v charts.Version) bool { return v.Version == s.Kept })
-	for _, v := range newer[:min(len(newer), maxTriedVersions)] {
-		if len(result.Candidates) == imageupdate.MaxCandidates {
-			break
-		}
-		c, err := s.try(ctx, chart, v.Version)
-		switch {
-		case err != nil:
-			return nil, err
-		case c == nil:
-			result.Newer--
-		default:
-			result.Candidates = append(result.Candidates, *c)
-		}
-	}
-	for _, version := range s.Others {
-		isListed := slices.ContainsFunc(versions, func(v charts.Version) bool { return v.Version == version })
-		if slices.ContainsFunc(result.Candidates, func(c Candidate) bool { return c.Version == version }) {
-			continue
-		} else if !isListed {
-			message := fmt.Sprintf("The repository does not have chart version %s.", version)
-			result.Candidates = append(result.Candidates, Candidate{Version: version, Verdict: candorv1alpha1.VerdictRejected, Message: message})
-			continue
-		}
-		c, err := s.try(ctx, chart, version)
-		if f, isFault := errors.AsType[*fault.Fault](err); isFault && ctx.Err() == nil { // it must not end Candor's own search
-			c, err = &Candidate{Version: version, Verdict: candorv1alpha1.VerdictUnknown, Message: f.Error(), IsUnread: true}, nil
-		}
-		if err != nil {
-			return nil, err
-		} else if c != nil {
-			c.IsOther = true
-			result.Candidates = append(result.Candidates, *c)
-		}
-	}
-	return result, nil
-}
-
 // releaseOf does not depend on the values or the version.
 func (s *search) releaseOf(source charts.Source) string {
 	var resource any
@@ -352,55 +290,4 @@ func (s *search) releaseOf(source charts.Source) string {
 		resource = []any{chain[len(chain)-1]["kind"], metadata["namespace"], metadata["name"]}
 	}
 	return hash(s.Namespace, resource, s.Source.Path, s.Source.ReleaseName, source.Repository(), source.Name)[:24]
-}
-
-// try renders a version. It returns nil if the version is deprecated or does not support the cluster.
-func (s *search) try(ctx context.Context, chart usedChart, version string) (*Candidate, error) {
-	c := &Candidate{Version: version}
-	r, err := s.render(ctx, s.inputs, variant{Chart: chart.requested, Selector: version})
-	if f, isFault := errors.AsType[*fault.Fault](err); isFault && isAboutOneVersion(f) {
-		c.Verdict, c.Reason, c.Message = candorv1alpha1.VerdictUnknown, f.Reason, f.Error()
-		c.IsUnread = f.Reason != candorv1alpha1.ReasonChartDigestMismatch
-		return c, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	if slices.ContainsFunc(r.charts, func(used usedChart) bool {
-		isUnusable := used.version.Deprecated || !used.version.Supports(s.Source.KubeVersion)
-		return used.requested == chart.requested && isUnusable
-	}) {
-		return nil, nil
-	}
-	// Values that Candor cannot read make the schema reject both versions.
-	rejected := slices.DeleteFunc(slices.Clone(r.schemaErrors), func(e string) bool { return slices.Contains(s.base.schemaErrors, e) })
-	if r.failure != nil && r.failure.Cause == render.ValuesRejected {
-		rejected = []string{r.failure.Message}
-	}
-	changes, problem := pair(s.base.containers, r.containers)
-	switch {
-	case len(rejected) > 0:
-		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("The values schema of chart version %s rejects the release's values: %s. "+
-			"Change the values first.", version, strings.TrimSuffix(fault.OneLine(strings.Join(rejected, "; "), 300), "."))
-	case r.failure != nil:
-		c.Decline(fmt.Sprintf("cannot be rendered (%s)", strings.TrimSuffix(fault.OneLine(r.failure.Message, 280), ".")))
-	case problem != "":
-		c.Decline(problem)
-	case len(changes) == 0:
-		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version)
-		c.ChangesNoImage = true
-	default:
-		c.Changes, c.NotCompared = changes, describeUncompared(s.base, r)
-	}
-	return c, nil
-}
-
-// Decline gives c the verdict Unknown. problem is a phrase such as "adds container proxy of Deployment web".
-func (c *Candidate) Decline(problem string) {
-	c.Changes, c.Verdict, c.Reason = nil, candorv1alpha1.VerdictUnknown, candorv1alpha1.ReasonChartNotComparable
-	c.Message = fmt.Sprintf("Chart version %s %s, so Candor cannot compare it. Review that version yourself.", c.Version, problem)
-}
-
-func isAboutOneVersion(f *fault.Fault) bool {
-	return f.Reason == candorv1alpha1.ReasonChartDigestMismatch || f.Reason == candorv1alpha1.ReasonChartInvalid || f.Reason == candorv1alpha1.ReasonChartNotFound
 }

@@ -183,7 +183,8 @@ func TestARegistryShowsOnlyInTheArchiveThatAVersionIsUnusableOrWasPushedAgain(t 
 	push(newChart("1.0.4", "1.0.9"))
 	f.clock.Step(6 * time.Hour)
 	f.query.Pinned = "1.0.1"
-	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.1", "1.0.1"), changeTag("1.0.4", "1.0.9"), changeTag("1.0.3", "1.0.3")))
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(
+		changeTag("1.0.4", "1.0.9"), changeTag("1.0.3", "1.0.3"), changeTag("1.0.2", "1.0.2"), changeTag("1.0.1", "1.0.1")))
 }
 
 func TestABadArchiveIsDownloadedAndRenderedOnce(t *testing.T) {

@@ -30,7 +30,9 @@ func chartTitle(chart *candorv1alpha1.ChartUpdate) string {
 func (d Description) writeChartChange(b *strings.Builder, chart *candorv1alpha1.ChartUpdate) {
 	fmt.Fprintf(b, "The cluster's scanner compared the images of two versions of the chart %s.\n\n- Running: %s\n- Proposed: %s\n- Repository: %s\n",
 		code(chart.Name), code(chart.CurrentVersion), code(chart.Version), code(chart.Repository))
+	writeRelease(b, d.Update)
 	d.writePlace(b)
+	writeLargeSteps(b, d.Update)
 	b.WriteString("\nCandor rendered the release before and after this change. These images change:\n\n")
 	for _, change := range chart.Images {
 		from, to := imageupdate.DescribeImage(change.From), imageupdate.DescribeImage(change.To)

@@ -23,7 +23,7 @@ func Subject(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	if u.Status.Offer() != nil {
 		return u.Status.Offer()
 	}
-	u = imageupdate.WithoutBuilds(u)
+	u = imageupdate.WithMergeable(u)
 	for _, isSuitable := range []func(c candorv1alpha1.Candidate) bool{
 		func(c candorv1alpha1.Candidate) bool {
 			return c.Version() == imageupdate.PinnedTag(&u.Status) && c.Verdict.IsGain()

@@ -97,10 +97,6 @@ func FindUnconfirmed(f Facts) *Other {
 
 func (f Facts) hasEdit() bool { return f.Edit != nil && f.Edit.Outcome == manifest.Found }
 
-func isJudged(u *candorv1alpha1.ImageUpdate) bool {
-	return !slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
-}
-
 // FindFix returns the other pull request that makes one from Candor needless, and its candidate. Both are nil if there is none. The
 // recorded one stays the fix until another supersedes it.
 func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {

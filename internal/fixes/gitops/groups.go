@@ -54,7 +54,7 @@ func hashVerdict(u *candorv1alpha1.ImageUpdate, other Other) string {
 	switch {
 	case c == nil || c.Verdict == "":
 		return other.ScanHash
-	case isJudged(u):
+	case imageupdate.IsJudged(u):
 		return Hash(ScanHash(c), c.Verdict, other.Harmful, mustWait(u, c))
 	default:
 		return cmp.Or(other.ScanHash, Hash(c.Verdict))

@@ -112,7 +112,9 @@ func (d Description) writeImageChange(b *strings.Builder) {
 	current, proposed := images(d.Update)
 	fmt.Fprintf(b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n",
 		code(current.Repository), code(current.Version()), code(proposed.Version()))
+	writeRelease(b, d.Update)
 	d.writePlace(b)
+	writeLargeSteps(b, d.Update)
 
 	if d.Edit.IsVerified {
 		b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
@@ -124,6 +126,10 @@ func (d Description) writeImageChange(b *strings.Builder) {
 	if len(d.Edit.Companions) > 0 {
 		b.WriteString("\n**These images get the same tag.** The comparison includes them:\n\n")
 		writeList(b, d.Edit.Companions)
+	}
+	if len(d.Edit.Siblings) > 0 {
+		b.WriteString("\n**These images of the same publisher keep the old tag.** If they belong to one release, update them together:\n\n")
+		writeList(b, d.Edit.Siblings)
 	}
 	d.writeNotCompared(b, d.Update.Status.Offer())
 	if len(d.Edit.Omitted) > 0 {

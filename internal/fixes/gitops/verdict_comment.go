@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
@@ -114,7 +115,7 @@ func (f Facts) chooseComment(other *Other, rows []*judgment.Row, omitVulnerabili
 		return f.retract(other, rows)
 	case len(rows) > 1:
 		return &VerdictComment{Text: describeGroup(rows, omitVulnerabilities) + describeExtent(rows, f.Cluster), Hash: hashReview(rows, hashGroup(rows))}
-	case rows[0].IsGain() && !isJudged(rows[0].Update), HasNewJudgments(f.factsOf(rows[0])): // the update to merge instead can still change
+	case rows[0].IsGain() && !imageupdate.IsJudged(rows[0].Update), HasNewJudgments(f.factsOf(rows[0])): // the update to merge instead can still change
 		return nil
 	default:
 		single := f.newImageComment(rows[0], rows[0], omitVulnerabilities)

@@ -78,7 +78,7 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 
 // AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
-	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithoutBuilds(u).Status.Candidates})
+	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithMergeable(u).Status.Candidates})
 	switch proposal := u.Status.Offer(); {
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))
@@ -113,9 +113,15 @@ func ExplainCRDs(u *candorv1alpha1.ImageUpdate, tag string) string {
 		tag, crds, means)
 }
 
-// adviseRelease returns the advice for an image whose chart has no better version in scope.
-func adviseRelease() *candorv1alpha1.Advice {
-	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")
+// Advised returns the scanned build or release that u's advice is to run, or nil.
+func Advised(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	if u.Status.Advice == nil || u.Status.Advice.Digest == "" {
+		return nil
+	}
+	if later := LaterRelease(u); later != nil && later.Verdict.IsGain() && later.Digest == u.Status.Advice.Digest {
+		return later
+	}
+	return findBuild(u.Status.Candidates, u.Status.Advice.Digest)
 }
 
 // AdviseRestart returns the advice for a tag that refers to a better image now, and that no workload pins to a digest.

@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"cmp"
 	"slices"
 
 	"k8s.io/utils/ptr"
@@ -33,11 +34,14 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 		needs = s.Needs.String()
 	}
 	companions := AdviseCompanions(u)
+	later := LaterRelease(u)
 	switch {
 	case s.Owner != nil:
 		return withNeeds(AdviseOwner(*s.Owner), needs)
+	case later != nil && IsJudged(u) && isWorthTrying(later, needs):
+		return AdviseLaterRelease(u, later, needs)
 	case s.IsSearched && KindOf(u) == candorv1alpha1.SearchChart:
-		return withNeeds(adviseRelease(), needs)
+		return withNeeds(adviseValues(u), needs)
 	case s.IsSearched && companions != nil:
 		return withNeeds(companions, needs)
 	case s.Needs == nil && previous.Digest != "": // the build is gone
@@ -49,6 +53,11 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	default:
 		return adviseRebuild(u, *s.Needs, s.IsSearched)
 	}
+}
+
+// isWorthTrying is false for an unscanned tag if no package has a fix.
+func isWorthTrying(later *candorv1alpha1.Candidate, needs string) bool {
+	return needs != "" || later.Verdict.IsGain() || later.Chart != nil
 }
 
 // adviseRebuild covers a team's own image and a third party's, because a report does not show who builds the image.
@@ -84,7 +93,7 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 
 // describeAlternative returns one sentence about the other way to a fixed image.
 func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
-	if text := describeRejectedBuild(u, needs); text != "" {
+	if text := cmp.Or(describeRejectedBuild(u, needs), describeRejectedRelease(u)); text != "" {
 		return text
 	}
 	if check := u.Status.RegistryCheck; check != nil && check.PartialList {

@@ -44,7 +44,7 @@ func isYounger(c, other candorv1alpha1.Candidate) bool {
 func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	var waiting []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
-		if c := &status.Candidates[i]; c.Verdict.IsGain() && isWaiting(c) {
+		if c := &status.Candidates[i]; c.Verdict.IsGain() && isWaiting(c) && !isOnlyNamed(status, c) {
 			waiting = append(waiting, c)
 		}
 	}

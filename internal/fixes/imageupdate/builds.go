@@ -125,16 +125,6 @@ func HasRecentScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 // IsAdviceOnly reports whether c is a newer build that Candor must not propose.
 func IsAdviceOnly(c candorv1alpha1.Candidate) bool { return c.AdviceOnly }
 
-// WithoutBuilds returns a shallow copy of u that lacks the candidates for which IsAdviceOnly is true.
-func WithoutBuilds(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
-	if !slices.ContainsFunc(u.Status.Candidates, IsAdviceOnly) {
-		return u
-	}
-	reduced := *u
-	reduced.Status.Candidates = slices.DeleteFunc(slices.Clone(u.Status.Candidates), IsAdviceOnly)
-	return &reduced
-}
-
 // CommitOf returns the value for a build's commit, given the revisions that the running image and the build state. An image inherits the
 // labels of its base image, so a revision that both images have is not their own.
 func CommitOf(running, build string) string {
@@ -142,14 +132,6 @@ func CommitOf(running, build string) string {
 		return ""
 	}
 	return build[:len("c41d7e0")]
-}
-
-// AdvisedBuild returns the newer build that u's advice is to run, or nil.
-func AdvisedBuild(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
-	if u.Status.Advice == nil {
-		return nil
-	}
-	return findBuild(u.Status.Candidates, u.Status.Advice.Digest)
 }
 
 // adviseBuild returns the advice to run a newer build. It returns nil if none is better, or if all that the build removes has been
@@ -168,7 +150,7 @@ func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Adv
 		if len(left.Entries) == len(s.Needs.Entries) || findUrgentLeftover(c, *s.Needs) != "" {
 			return nil
 		}
-	case AdvisedBuild(u) == c: // the advice stays during a rescan
+	case Advised(u) == c: // the advice stays during a rescan
 		return u.Status.Advice
 	}
 	advice := adviseDeployment(u, c, s.Owner)

@@ -121,8 +121,8 @@ func TestAdviceNamesTheNewerBuild(t *testing.T) {
 			u.Status.Advice = AdviseWithoutOffer(u, situation)
 			g.Expect(string(u.Status.Advice.Action) + ": " + u.Status.Advice.Message).To(golden.Message(t))
 			expectShortAdvice(g, u.Status.Advice)
-			g.Expect(AdvisedBuild(u) != nil).To(Equal(u.Status.Advice.Action != candorv1alpha1.AdviceRebuild))
-			g.Expect(Choose(&WithoutBuilds(u).Status)).To(BeNil())
+			g.Expect(Advised(u) != nil).To(Equal(u.Status.Advice.Action != candorv1alpha1.AdviceRebuild))
+			g.Expect(Choose(&WithProposable(u).Status)).To(BeNil())
 		})
 	}
 }

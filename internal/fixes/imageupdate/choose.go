@@ -16,8 +16,7 @@ import (
 // result is nil if the best version for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	best := Choose(&withSharedPullRequest(u, others).Status)
-	replacesOwn := func(change candorv1alpha1.ImageChange) bool { return change.From == u.Spec.Image }
-	if best == nil || !slices.ContainsFunc(Changes(u.Spec.Image, *best), replacesOwn) {
+	if best == nil || !replacesImage(best, u.Spec.Image) {
 		return nil
 	}
 	return best

@@ -62,8 +62,8 @@ func NeedsNewCRDs(u *candorv1alpha1.ImageUpdate, tag string) bool {
 	return len(NewerTags(u.Spec.Image, []string{tag}, candorv1alpha1.UpdateScopePatch)) == 0
 }
 
-// PreferPatches reorders the result of NewerTags, so that the tags that need new CRDs take one place among the candidates at most while
-// there are others. That one shows whether an update of the whole installation would help.
+// PreferPatches reorders the result of NewerTags, so that the tags that need new CRDs take two places among the candidates at most while
+// there are others. These show whether an update of the whole installation would help.
 func PreferPatches(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 	var patches, minors []string
 	for _, tag := range tags {
@@ -74,6 +74,6 @@ func PreferPatches(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 		}
 	}
 	first := min(len(patches), MaxCandidates-1)
-	newest := min(len(minors), 1)
-	return slices.Concat(patches[:first], minors[:newest], patches[first:], minors[newest:])
+	tried := min(len(minors), 2)
+	return slices.Concat(patches[:first], minors[:tried], patches[first:], minors[tried:])
 }

@@ -61,7 +61,7 @@ func TestAMinorVersionOfAControllerHidesNoPatch(t *testing.T) {
 	g.Expect(AdviseInstallation(u)).To(BeNil())
 
 	u.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "source.toolkit.fluxcd.io"}
-	g.Expect(PreferPatches(u, tags)).To(HaveExactElements("v1.5.3", "v1.5.2", "v1.7.0", "v1.5.1", "v1.6.0"))
+	g.Expect(PreferPatches(u, tags)).To(HaveExactElements("v1.5.3", "v1.5.2", "v1.7.0", "v1.6.0", "v1.5.1"))
 	for _, pr := range []*candorv1alpha1.PullRequestStatus{
 		nil, {State: candorv1alpha1.PullRequestOpen, Tag: "v1.5.3"}, {State: candorv1alpha1.PullRequestMerged, Tag: "v1.7.0"},
 	} {

@@ -5,7 +5,6 @@ package imageupdate
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -75,8 +74,7 @@ func NeedsRecheck(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 		return false
 	}
 	// The proposal keeps its old verdict until all candidates have new ones.
-	isUnfinished := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
-	return isUnfinished || !IsScanCurrent(u) || ageOf(u, *u.Status.Offer(), now) >= ProofLifetime
+	return !IsJudged(u) || !IsScanCurrent(u) || ageOf(u, *u.Status.Offer(), now) >= ProofLifetime
 }
 
 func isRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {

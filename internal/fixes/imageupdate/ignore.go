@@ -27,7 +27,11 @@ func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 
 // IgnoredInRelease returns the chart or image that fixes.rules.ignore lists and that u's candidates would change, or an empty string.
 func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
-	for _, c := range u.Status.Candidates {
+	if chart := ReleaseOf(u); chart != nil && s.ignores(chart.Name) {
+		return "the chart " + chart.Name
+	}
+
+	for _, c := range WithMergeable(u).Status.Candidates {
 		for _, change := range c.Companions {
 			if s.IgnoresImage(change.From) {
 				return DescribeImage(change.From) + ", which gets its tag from the same value in Git"
@@ -36,10 +40,7 @@ func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 		if c.Chart == nil {
 			continue
 		}
-		if s.ignores(c.Chart.Name) {
-			return "the chart " + c.Chart.Name
-		}
-		if slices.Contains(OtherVersions(&u.Status), c.Version()) && distanceOf(u, c.Version()) != patchDistance {
+		if slices.Contains(OtherVersions(&u.Status), c.Version()) && distanceOf(u, c.Version()) != UpdatePatch {
 			continue // another tool's choice must not end Candor's own search
 		}
 		for _, change := range c.Chart.Images {

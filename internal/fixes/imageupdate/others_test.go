@@ -44,10 +44,14 @@ func TestOnlyVersionsWithinTheScopeCanBeProposed(t *testing.T) {
 			if test.isChart {
 				c.Chart = &candorv1alpha1.ChartUpdate{Name: "store", CurrentVersion: "1.0.0", Version: version}
 			}
+			if test.isChart && version == "1.4.0" {
+				c.Chart.Step = candorv1alpha1.ChartStepSkipsMinor
+			}
 			u.Status.Candidates = append(u.Status.Candidates, c)
 		}
 		var versions []string
-		for _, c := range WithinScope(u, test.scope).Status.Candidates {
+		ApplyScope(u, test.scope)
+		for _, c := range WithProposable(u).Status.Candidates {
 			versions = append(versions, c.Version())
 		}
 		NewWithT(t).Expect(strings.Join(versions, " ")).To(Equal(test.want))

@@ -50,9 +50,9 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	first, spare := orderByPromise(&u.Status)
 	order := slices.Concat(first, spare)
 	others := OtherVersions(&u.Status)
-	mayReplace := func(j int) bool { // another pull request's version can be outside the scope
+	mayReplace := func(j int) bool { // a smaller step may do as much as another pull request's version
 		version := plan.Candidates[j].Version()
-		return !slices.Contains(others, version) || distanceOf(u, version) == patchDistance
+		return !slices.Contains(others, version) || distanceOf(u, version) == UpdatePatch
 	}
 	leader := slices.IndexFunc(order, mayReplace)
 	for place, i := range order {
@@ -84,21 +84,64 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 			plan.Due = append(plan.Due, i)
 		}
 	}
+
+	plan.addLaterReleases(u, isOutdated)
 	return plan
 }
 
+// addLaterReleases plans the releases beyond the scope. They are scanned one by one after all others, until one removes the exploits.
+func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) {
+	var unjudged []int
+	for i, c := range p.Candidates {
+		canBeScanned := len(Pairs(c)) > 0 && !IsFarOlder(c)
+		lacksVerdict := c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(c)
+		if isOnlyNamed(&u.Status, &c) && canBeScanned && lacksVerdict {
+			p.Candidates[i] = SkipBeyondScope(c)
+			unjudged = append(unjudged, i)
+		}
+	}
+
+	endsSearch := func(c candorv1alpha1.Candidate) bool {
+		return removesExploits(u, &c) || c.Reason == candorv1alpha1.UnknownRunningScanFailed
+	}
+	if len(p.Due) > 0 || len(unjudged) == 0 || !u.Spec.Urgency.Exploited || slices.ContainsFunc(p.Candidates, endsSearch) {
+		return
+	}
+
+	next := unjudged[0]
+	p.Candidates[next] = WithoutVerdict(p.Candidates[next])
+	p.Due = []int{next}
+}
+
+// SkipBeyondScope returns c with the verdict for a release that Candor only names.
+func SkipBeyondScope(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	c = WithoutVerdict(c)
+	c.Verdict = candorv1alpha1.VerdictSkipped
+	c.Message = nameCandidate(&c) + " was not scanned, because it is beyond the policy's scope."
+	return c
+}
+
+// removesExploits reports whether c removes each exploited vulnerability that has a fix from u's image.
+func removesExploits(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	if !c.Verdict.IsGain() || !replacesImage(c, u.Spec.Image) {
+		return false
+	}
+	return c.RemovesAllFixable || c.Remaining.Exploited == 0 || c.Urgency.ExploitsHash == u.Spec.Urgency.ExploitsHash
+}
+
 // orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, then those of other pull requests,
-// and the declined ones last. Candor's own that do not fit in the first MaxCandidates are spare.
+// and the declined ones last. Candor's own that do not fit in the first MaxCandidates are spare, except for the newest release, which is
+// the most likely to have a recent fix.
 func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []int) {
 	var pinned, others, open, declined []int
 	for i := range status.Candidates {
 		switch c := &status.Candidates[i]; {
-		case len(Pairs(*c)) == 0, IsFarOlder(*c):
+		case len(Pairs(*c)) == 0, IsFarOlder(*c), isOnlyNamed(status, c):
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
 		case slices.Contains(OtherVersions(status), c.Version()):
 			others = append(others, i)
-		case len(pinned)+len(open)+len(declined) >= MaxCandidates:
+		case len(pinned)+len(open)+len(declined) >= MaxCandidates && !followsAll(c, status.Candidates[:i]):
 			spare = append(spare, i)
 		case status.PullRequest.Declines(c):
 			declined = append(declined, i)
@@ -107,6 +150,10 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []in
 		}
 	}
 	return slices.Concat(pinned, others, open, declined), spare
+}
+
+func followsAll(c *candorv1alpha1.Candidate, earlier []candorv1alpha1.Candidate) bool {
+	return !slices.ContainsFunc(earlier, func(other candorv1alpha1.Candidate) bool { return !IsSmallerStep(&other, c) })
 }
 
 // isPreferred reports whether c is an update that is available no later than a spare candidate.

@@ -4,6 +4,8 @@
 package imageupdate
 
 import (
+	"slices"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
@@ -16,6 +18,11 @@ func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []cand
 	proposed.Tag = c.Tag
 	proposed.Digest = c.Digest
 	return append([]candorv1alpha1.ImageChange{{From: running, To: proposed}}, c.Companions...)
+}
+
+// replacesImage reports whether c's verdict is about a running image.
+func replacesImage(c *candorv1alpha1.Candidate, running candorv1alpha1.Artifact) bool {
+	return slices.ContainsFunc(Changes(running, *c), func(change candorv1alpha1.ImageChange) bool { return change.From == running })
 }
 
 // KindOf returns the kind of u's most recent search, or an empty string before the first one.
@@ -55,4 +62,13 @@ func SharesRelease(u, other *candorv1alpha1.ImageUpdate) bool {
 		return !hasOtherOrigin(u, other) && isCompanion(u, other.Spec.Image) && isCompanion(other, u.Spec.Image)
 	}
 	return own.Release == theirs.Release && own.CurrentVersion == theirs.CurrentVersion
+}
+
+// LacksImageOf reports whether the offer of another ImageUpdate of the release replaces an image that u's candidate for the same version
+// omits. That happens if the chart passes the image as an argument, and its first report has arrived after u's search.
+func LacksImageOf(u, member *candorv1alpha1.ImageUpdate) bool {
+	offer := member.Status.Offer()
+	return offer != nil && slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
+		return c.Version() == offer.Version() && !replacesImage(&c, member.Spec.Image)
+	})
 }

@@ -4,9 +4,7 @@
 package imageupdate
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -21,8 +19,10 @@ import (
 const (
 	// MaxCandidates is the maximum number of candidates that are scanned for an image if one of them is an update.
 	MaxCandidates = 3
-	// MaxTags is the maximum number of candidates that a search among tags finds.
+	// MaxTags is the maximum number of candidates that a search among tags finds within the scope.
 	MaxTags = 6
+	// MaxStored is the maximum length of status.candidates.
+	MaxStored = MaxTags + MaxOtherVersions
 )
 
 // maxVariantDigits tells the version of a runtime, such as 22 or 312, from a date.
@@ -82,6 +82,9 @@ func parseVersion(tag string) (version, bool) {
 		match = buildTag.FindStringSubmatch(tag)
 	}
 	if match == nil {
+		return version{}, false
+	}
+	if startsWithCommit := commitHash.MatchString("-" + match[1]); startsWithCommit { // as in master-b6eac6c3-20260820.0955
 		return version{}, false
 	}
 	prefix, parts, suffix := match[1], strings.Split(match[2], "."), match[3]
@@ -168,40 +171,6 @@ func (v version) countFixedParts(repository string, scope candorv1alpha1.UpdateS
 		return 1
 	}
 	return min(v.dotted, 2)
-}
-
-// NewerTags returns the releases that are newer than image's tag, have the same variant, and are within the scope. The newest patch version
-// comes first, followed by the other tags from newest to oldest.
-func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
-	base, isVersioned := parseVersion(image.Tag)
-	if !isVersioned {
-		return nil
-	}
-	patchParts := base.countFixedParts(image.Repository, candorv1alpha1.UpdateScopePatch)
-	fixedParts := base.countFixedParts(image.Repository, scope)
-	related := map[string]version{}
-	for _, tag := range tags {
-		if v, _ := parseVersion(tag); v.variant == base.variant {
-			related[tag] = v
-		}
-	}
-	hasVariantNumber := base.hasVariantNumber(related)
-	numbers := map[string][]int{}
-	for tag, v := range related {
-		isOtherVariant := hasVariantNumber && v.numbers[base.dotted] != base.numbers[base.dotted]
-		isInScope := slices.Equal(v.numbers[:fixedParts], base.numbers[:fixedParts])
-		if v.isNewerRelease(base) && isInScope && !isOtherVariant {
-			numbers[tag] = v.numbers
-		}
-	}
-	newer := slices.SortedFunc(maps.Keys(numbers), func(a, b string) int {
-		return cmp.Or(slices.Compare(numbers[b], numbers[a]), cmp.Compare(a, b))
-	})
-	isPatch := func(tag string) bool { return slices.Equal(numbers[tag][:patchParts], base.numbers[:patchParts]) }
-	if i := slices.IndexFunc(newer, isPatch); i > 0 {
-		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
-	}
-	return newer
 }
 
 // minCompleteList is the number of tags from which a list is unlikely to hold only those that were pulled through a cache.

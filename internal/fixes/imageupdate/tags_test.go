@@ -20,7 +20,7 @@ func TestOnlyNewerTagsOfTheSameVariantAreCandidates(t *testing.T) {
 		1.27.99999999999999999999 sha256-0123.sig`)
 	for _, test := range []struct{ current, scope, want string }{
 		{"1.27.1", "", "1.27.10 1.27.2"},
-		{"1.27.1", "Minor", "1.27.10 1.29.3 1.28.0 1.27.2"},
+		{"1.27.1", "Minor", "1.27.10 1.28.0 1.29.3 1.27.2"},
 		{"1.27.1-alpine", "Minor", "1.27.3-alpine"},
 		{"v1.27.1", "Patch", "v1.27.9"},
 		{"1.27", "Patch", ""},

@@ -167,6 +167,12 @@ func findUnscanned(before, after root, scanned []ImageChange) string {
 			return "yields " + image.String() + ", which was not scanned"
 		}
 	}
+
+	for _, o := range after.Objects { // these are scanned only if they run
+		for _, reference := range o.Arguments {
+			changed = append(changed, ParseImage(reference))
+		}
+	}
 	for _, c := range scanned {
 		if !slices.ContainsFunc(changed, func(image Image) bool { return image.Selects(c.To) }) {
 			return "does not yield " + c.To.String()

@@ -77,12 +77,37 @@ func findSideEffects(roots []root, before, after root, q Query) (companions []Im
 }
 
 // isCompanion reports whether another image of the same publisher gets the same change of its tag, as a worker does with its server. An
-// image with a digest would not change, and the official images on Docker Hub have different publishers.
+// image with a digest would not change.
 func isCompanion(from, to Image, q Query) bool {
 	hasSameTags := from.Tag == q.Current.Tag && from.Digest == "" && to == Image{Repository: from.Repository, Tag: q.Proposed.Tag}
-	sibling := path.Join(path.Dir(q.Current.Repository), path.Base(from.Repository))
+	return hasSameTags && hasSamePublisher(from, q.Current)
+}
+
+// hasSamePublisher is false for the official images on Docker Hub.
+func hasSamePublisher(image, other Image) bool {
+	sibling := path.Join(path.Dir(other.Repository), path.Base(image.Repository))
 	isOfficial := isSameRepository(sibling, path.Base(sibling))
-	return hasSameTags && !isOfficial && isSameRepository(sibling, from.Repository)
+	return !isOfficial && isSameRepository(sibling, image.Repository)
+}
+
+// findSiblings returns the value of Result.Siblings.
+func findSiblings(after []root, q Query) []Image {
+	if q.Current.Tag == q.Proposed.Tag {
+		return nil
+	}
+
+	var siblings []Image
+	for _, r := range after {
+		for _, image := range containerImages(r) {
+			isOther := !isSameRepository(image.Repository, q.Current.Repository)
+			if isOther && image.Tag == q.Current.Tag && hasSamePublisher(image, q.Current) {
+				siblings = append(siblings, Image{Repository: image.Repository, Tag: image.Tag})
+			}
+		}
+	}
+
+	slices.SortFunc(siblings, func(a, b Image) int { return strings.Compare(a.Repository, b.Repository) })
+	return slices.Compact(siblings)
 }
 
 // findCRDs returns the CRDs of a controller whose image an edit changes, or "". The edit must have no side effects.

@@ -226,6 +226,7 @@ func verifyImage(roots, after []root, kept []Place, first use, q Query) (Result,
 	}
 	slices.SortFunc(companions, func(a, b Image) int { return strings.Compare(a.String(), b.String()) })
 	result.Companions = slices.CompactFunc(companions, Image.Selects)
+	result.Siblings = findSiblings(after, q)
 	result.CRDs = findCRDs(roots, after)
 	return result, nil
 }

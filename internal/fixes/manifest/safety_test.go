@@ -214,6 +214,12 @@ func TestOnlyAnImageOfTheSamePublisherChangesAlong(t *testing.T) {
 	for _, other := range []string{"quay.io/other/worker:{{ .Values.tag }}", "quay.io/acme/worker:{{ .Values.tag }}@sha256:" + strings.Repeat("c", 64)} {
 		g.Expect(proposeWith(other).Outcome).To(Equal(manifest.NotEditable), other)
 	}
+
+	worker := manifest.Image{Repository: "quay.io/acme/worker", Tag: q.Current.Tag}
+	g.Expect(proposeWith(worker.String()).Siblings).To(ConsistOf(worker))
+	for _, other := range []string{"quay.io/acme/worker:{{ .Values.tag }}", "quay.io/acme/worker:9.0", "quay.io/other/worker:" + q.Current.Tag} {
+		g.Expect(proposeWith(other)).To(And(HaveField("Outcome", manifest.Found), HaveField("Siblings", BeEmpty())), other)
+	}
 }
 
 func TestTheTemplateOfAnApplicationSetIsEdited(t *testing.T) {

@@ -63,6 +63,8 @@ type Step struct {
 	Message string `json:"message,omitempty"`
 	// Cause is the result of a search that has found no better image. If the search is held up, it has the advice for the meantime.
 	Cause string `json:"cause,omitempty"`
+	// Later names a release that Candor does not propose, and that may remove more. It is empty if the Message names that release.
+	Later string `json:"laterRelease,omitempty"`
 	// PullRequest is the URL of the open pull request.
 	PullRequest string `json:"pullRequest,omitempty"`
 	// WaitUntil is the earliest end of a wait, if it is known.
@@ -122,6 +124,7 @@ func (s Step) until(t metav1.Time) Step {
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
 	step := stepOf(imageupdate.WithLinkedOffer(u))
+	step.Later = describeLater(u, step)
 	step.Others = listOthers(u, step.PullRequest)
 	if step.Lead.URL != "" && !step.isLeadEnough {
 		step.afterLead = step.Message

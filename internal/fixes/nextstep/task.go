@@ -136,11 +136,19 @@ func (t *Task) with(other *Task) *Task {
 	return &both
 }
 
-// DescribeLeftOver returns a sentence if the image has an update that is no remedy for the Task, and otherwise an empty string.
+// DescribeLeftOver returns an empty string, unless the image has an update that is no remedy for the Task.
 func (t *Task) DescribeLeftOver() string {
-	if !t.isLeftOver() {
+	switch {
+	case !t.isLeftOver():
 		return ""
+	case t.Kind == Rebuild:
+		return join(t.nameLeftOver(), t.Update.Later)
+	default:
+		return t.nameLeftOver()
 	}
+}
+
+func (t *Task) nameLeftOver() string {
 	version := t.Update.target.Version()
 	for _, id := range slices.Backward(t.IDs) {
 		if t.Update.remaining.Has(history.Key(id)) {

@@ -17,7 +17,7 @@ const maxBriefSentences = 3
 
 // Describe returns all that a user needs to know about the step, apart from its State and Summary.
 func (s Step) Describe(now time.Time) string {
-	sentences := []string{s.describeWait(now), s.action(), s.Message, s.Link().String(), s.Cause, s.DescribeLeft()}
+	sentences := []string{s.describeWait(now), s.action(), s.Message, s.Link().String(), s.Cause, s.DescribeLeft(), s.Later}
 	for _, other := range s.Others {
 		sentences = append(sentences, other.Sentence.String())
 		if other.IsRejected() {
@@ -43,11 +43,12 @@ func (s Step) Brief(now time.Time) (text string, isCut bool) {
 	if len(step)+len(reserved) > maxBriefSentences {
 		return join(sentences[:maxBriefSentences]...), true
 	}
+	later := splitSentences(s.Later)
 	var cause []string
 	if !s.HasInterimAdvice() && !s.IsUnversioned {
 		cause = splitSentences(s.Cause)
 	}
-	for _, extra := range [][]string{listTexts(rival), cause} {
+	for _, extra := range [][]string{listTexts(rival), later[:min(len(later), 1)], cause} {
 		if len(sentences)+len(extra) <= maxBriefSentences {
 			sentences = append(sentences, extra...)
 		}

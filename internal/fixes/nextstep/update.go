@@ -22,7 +22,7 @@ type Update struct {
 	Step
 	Resource *candorv1alpha1.ImageUpdate
 
-	// target is the Candidate, or the newer build that the advice names. It can be nil.
+	// target is the Candidate, or the newer build or release that the advice names. It can be nil.
 	target *candorv1alpha1.Candidate
 	// removals has all IDs that the target removes, if hasRemovals is true. Versions before 0.8.0 did not store them.
 	removals    imageupdate.Removals
@@ -36,7 +36,7 @@ func newUpdate(resource *candorv1alpha1.ImageUpdate) *Update {
 	u := &Update{Step: Of(resource), Resource: resource}
 	u.target = u.Candidate
 	if u.target == nil && u.IsAdvice() {
-		u.target = imageupdate.AdvisedBuild(resource)
+		u.target = imageupdate.Advised(resource)
 	}
 	if c := u.target; c != nil {
 		u.removals, u.hasRemovals = imageupdate.RemovalsOf(c)
@@ -94,13 +94,16 @@ func isComplete(set *candorv1alpha1.VulnerabilitySet) bool {
 	return set == nil || len(set.Top) >= int(set.Total)
 }
 
-// AdviceFor returns the advice for a fixable vulnerability in f's container, unless there is a Candidate. A major update has no
-// message of its own, so it counts as advice. u can be nil.
+// AdviceFor returns the advice for a fixable vulnerability in f's container. A Candidate has a message of its own, so only the
+// Later release counts as advice then. Another tool's major update has none. u can be nil.
 func (u *Update) AdviceFor(f *candorv1alpha1.Finding) string {
-	if u != nil && u.Reason == ReasonMajorUpdate {
+	if u != nil && u.Reason == ReasonMajorUpdate && u.IsExternal {
 		return u.Lead.String()
 	}
-	if u == nil || u.Candidate != nil || u.Resource.Status.Advice == nil {
+	if u != nil && u.Candidate != nil {
+		return u.Later
+	}
+	if u == nil || u.Resource.Status.Advice == nil {
 		return ""
 	}
 	advice := u.Resource.Status.Advice

@@ -4,6 +4,7 @@
 package registry
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -18,6 +19,9 @@ import (
 const (
 	createdAnnotation  = "org.opencontainers.image.created"
 	revisionAnnotation = "org.opencontainers.image.revision"
+	sourceAnnotation   = "org.opencontainers.image.source"
+	// maxSource limits the memory of a cached image.
+	maxSource = 512
 	// maxRevision is the length of the longest ID of a Git commit.
 	maxRevision = 64
 	// buildDateTimeout limits the download of an image's configuration, which can be on a host that a firewall blocks.
@@ -42,6 +46,7 @@ func (r *Repository) readBuild(ctx context.Context, index *v1.IndexManifest) (Im
 		if isRateLimited || statusOf(err) >= http.StatusInternalServerError { // another attempt can succeed
 			return Image{}, err
 		}
+		image.Source = cmp.Or(readSource(manifest.Annotations), image.Source)
 		return image, ctx.Err()
 	}
 	return Image{}, nil
@@ -67,19 +72,34 @@ func readSingle(descriptor *remote.Descriptor) (Image, error) {
 	if err != nil {
 		return Image{}, err
 	}
-	return Image{Platforms: namePlatforms(config.Platform()), Created: config.Created.Time, Revision: readRevision(config.Config.Labels)}, nil
+	manifest, err := image.Manifest()
+	if err != nil {
+		return Image{}, err
+	}
+
+	return Image{
+		Platforms: namePlatforms(config.Platform()), Created: config.Created.Time, Revision: readRevision(config.Config.Labels),
+		Source: cmp.Or(readSource(manifest.Annotations), readSource(config.Config.Labels)), // a label can come from the base image
+	}, nil
 }
 
 // readAnnotations returns zero for an annotation that is missing or invalid.
 func readAnnotations(annotations map[string]string) Image {
 	created, _ := time.Parse(time.RFC3339, annotations[createdAnnotation])
-	return Image{Created: created, Revision: readRevision(annotations)}
+	return Image{Created: created, Revision: readRevision(annotations), Source: readSource(annotations)}
 }
 
 // readRevision ignores a value that is too long for a commit, because images are cached.
 func readRevision(annotations map[string]string) string {
 	if revision := annotations[revisionAnnotation]; len(revision) <= maxRevision {
 		return revision
+	}
+	return ""
+}
+
+func readSource(annotations map[string]string) string {
+	if source := annotations[sourceAnnotation]; len(source) <= maxSource {
+		return source
 	}
 	return ""
 }

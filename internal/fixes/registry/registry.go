@@ -6,6 +6,7 @@ package registry
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -129,6 +130,8 @@ type Image struct {
 	Created time.Time
 	// Revision is the commit that the image claims to be built from, or empty. It is untrusted.
 	Revision string
+	// Source is the address of the source code that the image states, or empty. It is untrusted.
+	Source string
 }
 
 // ListPlatforms returns the Platforms of ReadImage.
@@ -137,7 +140,7 @@ func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set
 	return image.Platforms, err
 }
 
-// ReadImage returns an image's platforms, build date and revision. It costs up to two pulls, unless the result is cached.
+// ReadImage returns an image's platforms, build date, revision and source. It costs up to two pulls, unless the result is cached.
 func (r *Repository) ReadImage(ctx context.Context, digest string) (Image, error) {
 	key := r.cacheKey() + "@" + digest
 	if image, isCached := r.client.images.Get(key); isCached {
@@ -174,6 +177,7 @@ func (r *Repository) downloadImage(ctx context.Context, digest string) (Image, e
 		platforms = append(platforms, manifest.Platform)
 	}
 	image, err := r.readBuild(ctx, index)
+	image.Source = cmp.Or(readSource(index.Annotations), image.Source)
 	image.Platforms = namePlatforms(platforms...)
 	return image, err
 }

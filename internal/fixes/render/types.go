@@ -135,6 +135,9 @@ type Object struct {
 	Images []Image
 	// Operands has the images that a custom resource tells its operator to run. Their Container is the field's path, such as spec.image.
 	Operands []Image
+	// Arguments has the references that are a container's whole argument or variable. Such a text can also be a password, so show it only
+	// if an image of that repository runs.
+	Arguments []string `json:",omitempty"`
 	// ImageHints has the other values that can select an image.
 	ImageHints []ImageHint
 	// Controllers maps a container to the API group or the URL of its CRDs, if the Source also applies them.

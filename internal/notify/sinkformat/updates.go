@@ -57,7 +57,8 @@ func (m Message) describeUpdates(maxItems int) []section {
 		}
 
 		s := section{{code(cleanText(u.Step.Summary), maxChatSummary)}, describeReach(group)}
-		sections = append(sections, slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time, maxChatSummary)))
+		s = slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time, maxChatSummary), describeText(step.Later))
+		sections = append(sections, s)
 	}
 	if omitted := len(groups) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})

@@ -43,7 +43,8 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			u = t.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, chartProposal))
 			Expect(u.Status.Proposal.Tag).To(Equal(tag))
 			Expect(u.Status.Candidates).To(HaveExactElements(
-				HaveField("Message", MatchRegexp(`^Chart version 1.0.2 removes .*, but adds CVE-2099-9 \(CRITICAL\) in worker 7.0.2.$`)), HaveField("Chart.Version", "1.0.1")))
+				HaveField("Message", MatchRegexp(`^Chart version 1.0.2 removes .*, but adds CVE-2099-9 \(CRITICAL\) in worker 7.0.2.$`)),
+				HaveField("Chart.Version", "1.0.1"), And(HaveField("Chart.Version", "2.0.0"), HaveField("Verdict", candorv1alpha1.VerdictSkipped))))
 		}
 		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(And(ContainSubstring(chartProposal),
 			ContainSubstring("set spec.chart.spec.version of HelmRelease "+t.name+"/store to 1.0.1.")))
@@ -68,8 +69,8 @@ var _ = Describe("In the mode Suggest, a release", func() {
 		for _, image := range []candorv1alpha1.Artifact{other.front, other.worker} {
 			other.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonNoCandidates, "Chart store 1.0.0 sets the image, and has no newer patch version"))
 		}
-		Expect(t.charts.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "store-1.0.0.tgz": 1, "store-1.0.1.tgz": 1, "store-1.0.2.tgz": 1}))
-		Expect(renderer.Count()-renderings).To(BeEquivalentTo(3+1), "three versions, and one for the other release")
+		Expect(t.charts.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "store-1.0.0.tgz": 1, "store-1.0.1.tgz": 1, "store-1.0.2.tgz": 1, "store-2.0.0.tgz": 1}))
+		Expect(renderer.Count()-renderings).To(BeEquivalentTo(4+1), "four versions, and one for the other release")
 		Expect(t.countWrites("jobs")).To(Equal(jobs))
 		Expect(t.proposals()).To(ConsistOf(And(ContainSubstring("1 image update"), ContainSubstring(chartProposal))))
 		Expect(t.git.Requests()).To(BeZero())

@@ -268,7 +268,8 @@ var _ = Describe("An ImageUpdate", func() {
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 		Expect(message).To(Equal(proposal))
 		Expect(u.Status.Candidates).To(HaveExactElements(HaveField("Message", "1.0.3 is not available for linux/amd64."),
-			HaveField("Message", "1.0.2 removes 3 vulnerabilities (3 high), but adds CVE-2099-9 (CRITICAL)."), HaveField("Remaining.Total", int32(1))))
+			HaveField("Message", "1.0.2 removes 3 vulnerabilities (3 high), but adds CVE-2099-9 (CRITICAL)."), HaveField("Remaining.Total", int32(1)),
+			And(HaveField("Tag", "2.0.0"), HaveField("Verdict", candorv1alpha1.VerdictSkipped))))
 		t.awaitJobs(ctx).Should(BeEmpty())
 		awaitSuccess(10*time.Second, func(g Gomega) {
 			u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)

@@ -65,7 +65,8 @@ var _ = It("keeps the proposals and pull requests of version 0.4.0 without a sca
 	for _, image := range images {
 		u := t.waitUntil(ctx, image, 0, Not(BeNil()))
 		stored[image] = *u.Status.DeepCopy()
-		stored[image].RegistryCheck.PartialList = false // version 0.4.0 did not store it, and only a search can set it
+		stored[image].RegistryCheck.PartialList = false // version 0.4.0 did not store these, and only a search can set them
+		stored[image].RegistryCheck.NewestChartVersion = ""
 		storeAsVersion04(ctx, u)
 	}
 	Expect(stored[t.front].Proposal.Chart.NotCompared).NotTo(BeEmpty())

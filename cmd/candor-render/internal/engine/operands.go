@@ -16,6 +16,7 @@ import (
 
 var (
 	containerImagePath = regexp.MustCompile(`\.(containers|initContainers)\[\d+\]\.image$`)
+	argumentPath       = regexp.MustCompile(`\.(containers|initContainers)\[\d+\]\.((args|command)\[\d+\]|env\[\d+\]\.value)$`)
 	operandPath        = regexp.MustCompile(`^spec\.(.*\.)?(image|imageName)$`)
 	// selectorPath matches the fields from which an operator can derive an image.
 	selectorPath = regexp.MustCompile(`^spec\.(?i:.*image(s|name)?(\.(registry|repository|name|digest|sha))?|.*version|.*tag)$`)
@@ -29,10 +30,9 @@ func findOperands(r resource) (operands []render.Image, hints []render.ImageHint
 	isBuiltIn := !strings.Contains(strings.Trim(r.group(), "."), ".") || strings.HasSuffix(r.group(), ".k8s.io")
 	hasOperator := !isBuiltIn && targetOf(r) == nil
 	visit := func(name, value string) {
-		isReference := reference.MatchString(value) && versionedReference.FindString(value) == value
 		switch {
 		case containerImagePath.MatchString(name):
-		case hasOperator && isReference && operandPath.MatchString(name):
+		case hasOperator && isVersionedReference(value) && operandPath.MatchString(name):
 			operands = append(operands, render.Image{Container: name, Reference: value})
 		case !isBuiltIn && selectorPath.MatchString(name):
 			hints = append(hints, render.ImageHint{Name: name, Hash: render.HashValue(value)})
@@ -48,6 +48,27 @@ func findOperands(r resource) (operands []render.Image, hints []render.ImageHint
 	visitScalars("spec", r.fields["spec"], visit)
 	visitScalars("data", r.fields["data"], visit)
 	return operands, hints
+}
+
+// findArguments returns the value of render.Object.Arguments.
+func findArguments(r resource) []string {
+	var references []string
+	visitScalars("spec", r.fields["spec"], func(name, value string) {
+		if !strings.Contains(value, "/") || !argumentPath.MatchString(name) { // an address with a port has no slash
+			return
+		}
+		if strings.HasPrefix(value, "-") {
+			_, value, _ = strings.Cut(value, "=")
+		}
+		if isVersionedReference(value) && !slices.Contains(references, value) {
+			references = append(references, value)
+		}
+	})
+	return references
+}
+
+func isVersionedReference(value string) bool {
+	return reference.MatchString(value) && versionedReference.FindString(value) == value
 }
 
 // visitScalars passes the path and the text of each scalar to visit. It skips labels and annotations.

@@ -80,6 +80,7 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 			s.object.Deploys.Hash = hashWithInputs(r, all)
 		}
 		s.object.Operands, s.object.ImageHints = findOperands(r)
+		s.object.Arguments = findArguments(r)
 		s.object.Immutable = hashImmutable(r)
 		s.object.Hash = fmt.Sprintf("%.16x", s.hash.Sum(nil))
 		objects = append(objects, *s.object)

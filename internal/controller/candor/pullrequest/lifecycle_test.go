@@ -38,7 +38,8 @@ func rejected(tag string) candorv1alpha1.Candidate {
 func (f *fixture) judge(u *candorv1alpha1.ImageUpdate, candidates ...candorv1alpha1.Candidate) {
 	f.editStatus(u, func() {
 		u.Status.Candidates = slices.Clone(candidates)
-		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithinScope(u, f.policy.Spec.Fixes.Scope), nil))
+		imageupdate.ApplyScope(u, f.policy.Spec.Fixes.Scope)
+		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithProposable(u), nil))
 	})
 }
 

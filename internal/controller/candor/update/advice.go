@@ -53,7 +53,7 @@ func hasNoBetterImage(p *progress) bool {
 
 // expectsProposal reports whether a scan or a wait can end in a proposal, so that it is too early to advise a rebuild.
 func expectsProposal(p *progress) bool {
-	isScanning := p.result.Reason == candorv1alpha1.ReasonScanning && len(imageupdate.WithoutBuilds(p.u).Status.Candidates) > 0
+	isScanning := p.result.Reason == candorv1alpha1.ReasonScanning && !imageupdate.IsJudged(p.u)
 	return isScanning || p.result.Reason == candorv1alpha1.ReasonTooNew
 }
 

@@ -52,3 +52,25 @@ func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
 	}
 	return nil
 }
+
+// dateLaterRelease reads the build date of the tag that the advice would name, because a stray old tag can sort highest. That costs pulls,
+// so it happens only for that tag, and only once. While the registry cannot be read, the advice names the tag anyway.
+func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
+	u := p.u
+	for p.isJudged && !isSetByChart(u) {
+		later := imageupdate.LaterRelease(u)
+		if later == nil || later.BuildDates != nil || later.Verdict != candorv1alpha1.VerdictSkipped {
+			return nil
+		}
+		if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
+			return nil
+		}
+
+		due := []int{slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == later.Tag })}
+		if err := r.inspectImages(ctx, u, p.settings, due, containersFor(u, due)); err != nil {
+			_, err = r.describeObstacle(u, p.settings, err)
+			return err
+		}
+	}
+	return nil
+}

@@ -48,11 +48,12 @@ func (r *Reconciler) resolveVersions(
 	var candidates []candorv1alpha1.Candidate
 	for i := range found.Candidates {
 		version := &found.Candidates[i]
+		rejectIfIgnored(version, settings)
 		images, err := resolver.resolveChanges(ctx, version.Changes)
 		if problem, isIncomparable := errors.AsType[incomparable](err); isIncomparable {
 			version.Decline(problem.phrase)
 			version.IsUnread = problem.isDenied
-		} else if _, isFault := errors.AsType[*fault.Fault](err); isFault && version.IsOther { // it must not end Candor's own search
+		} else if _, isFault := errors.AsType[*fault.Fault](err); isFault && version.IsOptional() {
 			version.Decline("sets an image whose registry Candor cannot read")
 			version.IsUnread = true
 		} else if err != nil {
@@ -66,6 +67,7 @@ func (r *Reconciler) resolveVersions(
 		case len(images) == 0:
 		case known >= 0:
 			c = imageupdate.KeepVerdict(u.Status.Candidates[known], c.Chart)
+			c.Source = version.Source
 		default:
 			switch err := resolver.checkAccess(ctx, version.Changes); {
 			case isDenied(err):
@@ -78,6 +80,20 @@ func (r *Reconciler) resolveVersions(
 		candidates = append(candidates, c)
 	}
 	return candidates, nil
+}
+
+// rejectIfIgnored rejects a distant version that changes an ignored image. Most distant versions change all images, so it would otherwise
+// end the updates to the nearer versions too.
+func rejectIfIgnored(version *chartupdate.Candidate, settings *imageupdate.Settings) {
+	i := slices.IndexFunc(version.Changes, func(change chartupdate.Change) bool { return settings.IgnoresImage(change.From) })
+	if i < 0 || !version.IsDistant || version.IsOther {
+		return
+	}
+
+	version.Verdict = candorv1alpha1.VerdictRejected
+	version.Message = fmt.Sprintf("Chart version %s changes %s, which spec.fixes.rules.ignore lists.",
+		version.Version, imageupdate.DescribeImage(version.Changes[i].From))
+	version.Changes = nil
 }
 
 // declineUnrendered declines the versions that need a scan if the renderings lack both an input and a container that runs.
@@ -134,17 +150,24 @@ func (r *Reconciler) findUnrendered(ctx context.Context, namespace string, rende
 func newChartCandidate(
 	running candorv1alpha1.Artifact, found *chartupdate.Result, version chartupdate.Candidate, images []candorv1alpha1.ImageChange,
 ) candorv1alpha1.Candidate {
-	own := running
+	own := version.Image
+	hasSameDigests := len(images) == 0 && version.Verdict == ""
+	if hasSameDigests || chartupdate.Yields(own, running) {
+		own = running
+	}
 	if i := slices.IndexFunc(images, func(change candorv1alpha1.ImageChange) bool { return change.From == running }); i >= 0 {
 		own = images[i].To
 	}
-	const unset = "none" // both fields are required
 	c := candorv1alpha1.Candidate{
-		Tag: cmp.Or(own.Tag, unset), Digest: cmp.Or(own.Digest, unset), Verdict: version.Verdict, Message: findings.Clean(version.Message, 512),
+		Tag: cmp.Or(own.Tag, imageupdate.NoTag), Digest: cmp.Or(own.Digest, imageupdate.NoDigest), Source: version.Source,
+		Verdict: version.Verdict, Message: findings.Clean(version.Message, 512),
 		Chart: &candorv1alpha1.ChartUpdate{
 			Name: found.Name, Repository: found.Repository, Release: found.Release, CurrentVersion: found.CurrentVersion, Version: version.Version,
-			Images: images,
+			Step: version.Step, Images: images,
 		},
+	}
+	if c.Verdict == candorv1alpha1.VerdictSkipped {
+		return imageupdate.SkipBeyondScope(c)
 	}
 	if len(images) > 0 {
 		c.Chart.NotCompared = findings.Clean(version.NotCompared, 512)
@@ -152,7 +175,7 @@ func newChartCandidate(
 	if c.Verdict == candorv1alpha1.VerdictUnknown {
 		c.Reason = candorv1alpha1.UnknownNotComparable
 	}
-	if len(images) == 0 && c.Verdict == "" { // the tags differ, but not their digests
+	if hasSameDigests {
 		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version.Version)
 		version.ChangesNoImage = true
 	}

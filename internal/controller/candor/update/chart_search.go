@@ -75,6 +75,8 @@ type chartSearch struct {
 	chartupdate.Outcome
 	// condition has no reason if no chart sets the image.
 	condition metav1.Condition
+	// newest is the value for status.registryCheck.newestChartVersion.
+	newest string
 	// delay is the time until the next search.
 	delay time.Duration
 }
@@ -105,6 +107,7 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 		return s, err
 	case found != nil:
 		s.IsListed = true
+		s.newest = found.Newest
 		s.Unread = found.Unread()
 		s.condition.Status, s.condition.Reason, s.condition.Message = describeVersions(found, settings)
 	}
@@ -126,6 +129,7 @@ func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now ti
 	case next.IsSetByChart():
 		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
 		u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchChart, now.Add(s.delay))
+		u.Status.RegistryCheck.NewestChartVersion = s.newest
 		u.Status.RegistryCheck.ReleaseHash = s.Release.Declared
 		u.Status.RegistryCheck.RevisionHash = s.Release.Revision
 	case isSetByChart(u):
@@ -137,16 +141,13 @@ func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now ti
 
 // describeVersions names the first version that Candor cannot compare, if there is one.
 func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings) (status metav1.ConditionStatus, reason, message string) {
-	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" && !c.IsOther }); i >= 0 {
+	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" && !c.IsOptional() }); i >= 0 {
 		return metav1.ConditionFalse, found.Candidates[i].Reason, found.Candidates[i].Message
 	}
 	message = fmt.Sprintf("Chart %s %s sets the image, and has %s.", found.Name, found.CurrentVersion,
 		imageupdate.DescribeNewer(found.Newer, settings.Scope))
 	if found.Omitted != "" {
 		message += " Candor renders the chart without " + found.Omitted + ", so it does not compare containers that depend on them."
-	}
-	if found.HasMinor {
-		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
 	}
 	return metav1.ConditionTrue, candorv1alpha1.ReasonVersionsListed, message
 }
@@ -183,6 +184,8 @@ func (r *Reconciler) findChart(
 		q.Deployed = render.Chart{Name: o.Release.Chart.Name, Version: cmp.Or(o.Release.Chart.Deployed, o.Release.Chart.Version)}
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
+	q.IsExploited = u.Spec.Urgency.Exploited
+	q.ListRunning = func(ctx context.Context) ([]candorv1alpha1.Artifact, error) { return r.listRunning(ctx, u) }
 	q.Others = imageupdate.OtherVersions(&u.Status)
 	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]

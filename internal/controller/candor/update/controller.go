@@ -121,6 +121,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.dateEarlierOffer,
 		r.scanCandidates,
 		r.propose,
+		r.dateLaterRelease,
 	} {
 		if err := step(ctx, p); err != nil {
 			return lifecycle.SyncResult{}, err

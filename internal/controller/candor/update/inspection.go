@@ -79,6 +79,9 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 				c.Commit = imageupdate.CommitOf(from.Revision, to.Revision)
 			}
 		}
+		if c.Chart == nil {
+			c.Source = imageupdate.ParseSource(read[changes[0].To].Source)
+		}
 		c.BuildDates = imageupdate.NewBuildDates(dates, r.Clock.Now())
 		u.Status.Candidates[i] = r.Platforms.Check(c, platforms)
 	}

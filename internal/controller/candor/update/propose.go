@@ -21,20 +21,20 @@ import (
 // propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
 func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	u, previous := p.u, p.u.Status.Offer()
-	isBuildHeldUp := p.result.Status == metav1.ConditionFalse && slices.ContainsFunc(u.Status.Candidates, imageupdate.IsAdviceOnly)
-	if p.isJudged || isBuildHeldUp { // the advice does not depend on the scan of a build
+	isAdviceHeldUp := p.result.Status == metav1.ConditionFalse && imageupdate.IsJudged(u) && hasVerdict(u, "")
+	if p.isJudged || isAdviceHeldUp { // neither the proposal nor the advice depends on that scan
 		others, err := r.listRelease(ctx, u)
 		if err != nil {
 			return err
 		}
-		u.Status.SetOffer(imageupdate.ChooseFor(withProposable(u, p.settings), others))
-		result, err := r.describeSearch(ctx, withProposable(u, p.settings))
+		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithProposable(u), others))
+		result, err := r.describeSearch(ctx, imageupdate.WithProposable(u))
 		if err != nil {
 			return err
 		}
 		result.Message += describeBuilds(u)
-		if isBuildHeldUp {
-			result.Message += " Candor could not scan the newest build. " + p.result.Message
+		if isAdviceHeldUp {
+			result.Message += " Candor could not scan " + nameAdvised(u) + ". " + p.result.Message
 		}
 		result.PollAfter = p.result.PollAfter
 		p.result = result
@@ -54,9 +54,11 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	return nil
 }
 
-// withProposable returns a shallow copy of u that has only the candidates that Candor may propose.
-func withProposable(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) *candorv1alpha1.ImageUpdate {
-	return imageupdate.WithinScope(imageupdate.WithoutBuilds(u), settings.Scope)
+func nameAdvised(u *candorv1alpha1.ImageUpdate) string {
+	if slices.ContainsFunc(u.Status.Candidates, imageupdate.IsAdviceOnly) {
+		return "the newest build"
+	}
+	return "a release beyond the scope"
 }
 
 // describeSearch is like describeVerdicts. A floating tag without a new image or a pinned digest needs a version first, even if the
@@ -127,7 +129,7 @@ func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCond
 	case slices.ContainsFunc(u.Status.Candidates, imageupdate.IsUnavailable):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" If the registry is a cache, pull the tag through it, "+
 			"and otherwise check its policies. Candor retries with the next search.")
-	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
+	case slices.ContainsFunc(u.Status.Candidates, hasUnusableScan):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
 	case hasVerdict(u, candorv1alpha1.VerdictBetter), hasVerdict(u, candorv1alpha1.VerdictTradeOff):
 		verdicts = "The version that is best for the images that are updated together does not change this image."
@@ -140,4 +142,8 @@ func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCond
 		reason = candorv1alpha1.ReasonNoCandidates
 	}
 	return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: reason, Message: verdicts}
+}
+
+func hasUnusableScan(c candorv1alpha1.Candidate) bool {
+	return c.Verdict == candorv1alpha1.VerdictUnknown && !imageupdate.IsIncomparableChart(&c)
 }

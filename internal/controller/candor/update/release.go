@@ -89,6 +89,26 @@ func (r *Reconciler) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUp
 	return updates, nil
 }
 
+// listRunning returns the images that run in u's namespace. A rescan deletes their reports for a while, so the images that the
+// candidates of a release already replace count too.
+func (r *Reconciler) listRunning(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]candorv1alpha1.Artifact, error) {
+	reported, reportsErr := r.listImages(ctx, u)
+	updates, updatesErr := r.listInReleases(ctx, u.Namespace)
+
+	var images []candorv1alpha1.Artifact
+	for _, report := range reported {
+		images = append(images, report.image)
+	}
+	for _, other := range updates {
+		for _, c := range other.Status.Candidates {
+			for _, change := range imageupdate.Changes(other.Spec.Image, c) {
+				images = append(images, change.From)
+			}
+		}
+	}
+	return images, errors.Join(reportsErr, updatesErr)
+}
+
 // trackEntries records the Findings about the release's other images in the candidates, which outdates their verdicts if they have changed.
 func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUpdate) (hasChanged bool, err error) {
 	others, err := r.listReplaced(ctx, u)
@@ -99,6 +119,17 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 	for _, other := range others {
 		contents.Insert(imageupdate.Name(other.Spec.Image) + " " + other.Spec.EntriesHash)
 	}
+
+	members, err := r.listRelease(ctx, u)
+	if err != nil {
+		return false, err
+	}
+	for _, member := range members {
+		if imageupdate.LacksImageOf(u, member) {
+			contents.Insert(imageupdate.Name(member.Spec.Image))
+		}
+	}
+
 	hash := imageupdate.Hash(sets.List(contents)...)
 	for _, c := range u.Status.Candidates {
 		hasChanged, c.Chart.EntriesHash = hasChanged || c.Chart.EntriesHash != hash, hash

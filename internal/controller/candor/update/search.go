@@ -45,6 +45,7 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 			return err
 		}
 	}
+	imageupdate.ApplyScope(p.u, p.settings.Scope)
 	p.settings.ApplyMinimumAge(&p.u.Status, r.Clock.Now())
 	return nil
 }

@@ -62,7 +62,10 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 		if err != nil {
 			return err
 		}
-		return addOtherTags(ctx, repository, u, &found)
+		if err := addOtherTags(ctx, repository, u, &found); err != nil {
+			return err
+		}
+		return addLaterTags(ctx, repository, u, &found)
 	})
 	if err == nil {
 		err = r.addCompanions(ctx, p, &found)
@@ -106,6 +109,8 @@ type search struct {
 	message string
 	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
 	listed time.Time
+	// later is the result of LaterTags.
+	later []string
 	// variant is the result of NewerVariant.
 	variant string
 	// isPartial is true if the registry may not list all tags.
@@ -120,7 +125,7 @@ func findNewerTags(
 		return search{}, err
 	}
 	image, scope := u.Spec.Image, settings.Scope
-	newer := imageupdate.PreferPatches(u, imageupdate.NewerTags(image, tags, scope))
+	newer := imageupdate.PreferPatches(u, imageupdate.KeepEarlierChoice(u, imageupdate.NewerTags(image, tags, scope)))
 	message := fmt.Sprintf("The registry has %s of the tag %s.", imageupdate.DescribeNewer(len(newer), scope), image.Tag)
 	if len(newer) > imageupdate.MaxTags {
 		message += fmt.Sprintf(" Candor scans at most %d of them.", imageupdate.MaxTags)
@@ -132,12 +137,7 @@ func findNewerTags(
 	if partial != "" {
 		message += " " + partial
 	}
-	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
-		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
-	}
-	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
-		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
-	}
+	newer = imageupdate.MoveToFront(newer, imageupdate.PinnedTag(&u.Status))
 	kept := settings.KeptVersion(&u.Status)
 	newer = imageupdate.KeepWithin(newer, imageupdate.MaxTags, func(tag string) bool { return tag == kept })
 	newer = newer[:min(len(newer), maxResolvedTags)]
@@ -145,6 +145,7 @@ func findNewerTags(
 		newer = append(newer, image.Tag)
 	}
 	found := search{message: message, listed: listed, variant: imageupdate.NewerVariant(image, tags, scope), isPartial: partial != ""}
+	found.later = imageupdate.LaterTags(u, tags, scope)
 	err = found.resolveCandidates(ctx, repository, u, newer)
 	return found, err
 }
@@ -246,6 +247,26 @@ func addOtherTags(ctx context.Context, repository *registry.Repository, u *cando
 		case digest == "":
 			found.unpublished = append(found.unpublished, tag)
 		case digest != u.Spec.Image.Digest:
+			found.candidates = append(found.candidates, candidateFor(u, tag, digest))
+		}
+	}
+	return nil
+}
+
+// addLaterTags adds the releases beyond the scope, for the advice. It omits those that the registry does not serve.
+func addLaterTags(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, found *search) error {
+	for _, tag := range found.later {
+		if len(found.candidates)+len(found.unpublished) >= imageupdate.MaxStored {
+			break
+		}
+
+		digest, err := repository.Resolve(ctx, tag)
+		if err != nil && registry.DenialOf(err).ImageStatus == 0 {
+			return err
+		}
+
+		isFound := slices.ContainsFunc(found.candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag || c.Digest == digest })
+		if digest != "" && digest != u.Spec.Image.Digest && !isFound {
 			found.candidates = append(found.candidates, candidateFor(u, tag, digest))
 		}
 	}

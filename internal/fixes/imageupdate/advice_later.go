@@ -1,0 +1,172 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// NoTag is the tag of a chart's candidate if the rendering does not show one for the image.
+const NoTag = "none"
+
+// LaterRelease returns the release that Candor does not propose for u's image, but that a person should try. It is nil if none can do more
+// than the offer. A scanned release comes first, and the nearer one wins a tie.
+func LaterRelease(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	offer := u.Status.Offer()
+	if offer != nil && offer.RemovesAllFixable {
+		return nil
+	}
+
+	var best *candorv1alpha1.Candidate
+	for i := range u.Status.Candidates {
+		c := &u.Status.Candidates[i]
+		isPassedOver := c.Chart != nil && offer == nil && c.Verdict.IsGain() // another version is best for the whole release
+		isUnproposed := c.BeyondScope || isPassedOver || IsIncomparableChart(c)
+		if isUnproposed && mayDoMore(u, c) && isMorePromising(c, best) {
+			best = c
+		}
+	}
+	return best
+}
+
+// IsIncomparableChart reports whether the rendering of a chart's version has ruled out a scan, for example because it adds a container.
+func IsIncomparableChart(c *candorv1alpha1.Candidate) bool {
+	return c.Verdict == candorv1alpha1.VerdictUnknown && c.Chart != nil && len(c.Chart.Images) == 0
+}
+
+func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	switch offer := u.Status.Offer(); {
+	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
+		return false
+	case c.Verdict.IsGain():
+		return offer == nil || removesMoreUrgent(c, offer) || removedBy(c).Total > removedBy(offer).Total
+	default: // several versions of a chart can set one tag
+		return !slices.ContainsFunc(u.Status.Candidates, func(other candorv1alpha1.Candidate) bool { return other.Removed != nil && other.Tag == c.Tag })
+	}
+}
+
+// keepsImage reports whether a version of a chart sets the running image.
+func keepsImage(c *candorv1alpha1.Candidate, running candorv1alpha1.Artifact) bool {
+	return c.Tag == cmp.Or(running.Tag, NoTag) && c.Digest == cmp.Or(running.Digest, NoDigest)
+}
+
+// isMorePromising is true if other is nil.
+func isMorePromising(c, other *candorv1alpha1.Candidate) bool {
+	switch {
+	case other == nil:
+		return true
+	case removedBy(c).Exploited != removedBy(other).Exploited:
+		return removedBy(c).Exploited > removedBy(other).Exploited
+	case c.Verdict.IsGain() != other.Verdict.IsGain():
+		return c.Verdict.IsGain()
+	default:
+		return IsSmallerStep(c, other)
+	}
+}
+
+// AdviseLaterRelease takes the result of LaterRelease, and that of Needs.String.
+func AdviseLaterRelease(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, needs string) *candorv1alpha1.Advice {
+	action := candorv1alpha1.AdviceChangeTag
+	if c.Chart != nil {
+		action = candorv1alpha1.AdviceChangeRelease
+	}
+	if !c.Verdict.IsGain() {
+		return withNeeds(newAdvice(action, "Try %s. %s", describeRelease(c), explainLimit(u, c)), needs)
+	}
+
+	var left string
+	if c.Remaining.Exploited > 0 {
+		left = fmt.Sprintf("The update leaves the exploited %s.", c.Remaining.Top[0].ID)
+	}
+
+	advice := newAdvice(action, "%s to %s. %s %s", chooseVerb(c, "Upgrade", "Decide whether to upgrade"), describeRelease(c), explainLimit(u, c), left)
+	advice.Digest = c.Digest
+	return advice
+}
+
+// DescribeLaterRelease returns two sentences about the LaterRelease, for a step that is something else. The result can be empty.
+func DescribeLaterRelease(u *candorv1alpha1.ImageUpdate) string {
+	c := LaterRelease(u)
+	if c == nil {
+		return ""
+	}
+	return fmt.Sprintf("Also consider %s. %s", describeRelease(c), explainLimit(u, c))
+}
+
+// describeRelease returns a phrase such as "the tag 1.26.2, which Candor has not scanned".
+func describeRelease(c *candorv1alpha1.Candidate) string {
+	name := "the tag " + c.Tag
+	if c.Chart != nil {
+		name = DescribeTarget(c)
+	}
+	if c.Chart != nil && c.Tag != NoTag {
+		name += " with the image tag " + c.Tag
+	}
+
+	switch {
+	case c.Verdict.IsGain():
+		return name + ", which " + DescribeEffect(c)
+	case c.Verdict == candorv1alpha1.VerdictUnknown && !IsIncomparableChart(c):
+		return name + ", which Candor could not compare with the running image"
+	default:
+		return name + ", which Candor has not scanned"
+	}
+}
+
+// explainLimit returns a sentence about why Candor does not propose c, with the setting that would allow it if there is one.
+func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	switch {
+	case !c.BeyondScope && IsIncomparableChart(c):
+		return c.Message
+	case !c.BeyondScope:
+		return "Candor prefers another version for the chart's other images, and updates a release with one version at a time."
+	case IsOtherMajor(u, c.Version()):
+		return "Read its release notes first, because it is a major update, which Candor never proposes."
+	case !isWithin(u, c, candorv1alpha1.UpdateScopeMinor):
+		return "Candor does not propose it, because this chart may support only one minor version at a time."
+	case NeedsNewCRDs(u, c.Tag):
+		return "Update the whole installation, because a minor version of a controller can need new CRDs."
+	case u.Spec.ClusterPolicy != "":
+		return "To let Candor propose minor versions, set spec.fixes.scope to Minor in ClusterSignalPolicy " + u.Spec.ClusterPolicy + "."
+	default:
+		return "To let Candor propose minor versions, set spec.fixes.scope to Minor in SignalPolicy " + u.Spec.Policy + "."
+	}
+}
+
+// adviseValues returns the advice for an image whose chart has neither a better version nor a LaterRelease.
+func adviseValues(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
+	version := u.Status.RegistryCheck.NewestChartVersion
+	if version == "" {
+		return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")
+	}
+
+	var cause string
+	switch newest := FindVersion(u, version); {
+	case newest == nil:
+		cause = fmt.Sprintf("The deployed chart version, %s, is the newest for this cluster.", version)
+	case keepsImage(newest, u.Spec.Image):
+		cause = fmt.Sprintf("The newest chart for this cluster, %s %s, has the same image.", newest.Chart.Name, version)
+	case newest.Verdict == candorv1alpha1.VerdictSkipped:
+		cause = fmt.Sprintf("The newest chart for this cluster, %s %s, sets the tag %s, like a version that Candor has rejected.",
+			newest.Chart.Name, version, newest.Tag)
+	default:
+		cause = newest.Message
+	}
+	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Set a newer image in the release's values, or ask the chart's publisher for one. %s", cause)
+}
+
+// describeRejectedRelease returns one sentence if a release beyond the scope is known to be no way out, and otherwise an empty string.
+func describeRejectedRelease(u *candorv1alpha1.ImageUpdate) string {
+	for _, c := range slices.Backward(u.Status.Candidates) {
+		isRuledOut := IsRefused(&c) || IsUnavailable(c)
+		if isOnlyNamed(&u.Status, &c) && isRuledOut && !IsFarOlder(c) {
+			return "The later release " + c.Message
+		}
+	}
+	return ""
+}

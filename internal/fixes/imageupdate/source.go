@@ -1,0 +1,51 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"path"
+	"regexp"
+	"strings"
+)
+
+// maxSource is the maximum length of a candidate's source.
+const maxSource = 256
+
+// plainAddress matches an address without credentials, a query, or a character that could end a link in Markdown or HTML.
+var plainAddress = regexp.MustCompile(`^https://[A-Za-z\d][A-Za-z\d.-]*(:\d{1,5})?(/[\w~-][\w.~-]*)*$`)
+
+// ParseSource returns the value for a candidate's source, or an empty string if the publisher states no plain HTTPS address. On GitHub and
+// GitLab, the result is the repository itself, because a link to an issue would show the pull request to that issue's readers.
+func ParseSource(stated string) string {
+	address, _, _ := strings.Cut(strings.TrimSpace(stated), "#") // the official images on Docker Hub add a commit
+	address, _, _ = strings.Cut(address, "/-/")
+	address = strings.TrimSuffix(strings.TrimRight(address, "/"), ".git")
+	if len(address) > maxSource || !plainAddress.MatchString(address) {
+		return ""
+	}
+
+	if host, segments := splitSource(address); host == "github.com" && len(segments) >= 2 {
+		return "https://" + path.Join(host, segments[0], segments[1])
+	}
+	return address
+}
+
+// ReleasesOf returns the page with the release notes for a result of ParseSource, or an empty string if it is unknown.
+func ReleasesOf(source string) string {
+	switch host, segments := splitSource(source); {
+	case len(segments) < 2:
+		return ""
+	case host == "github.com":
+		return source + "/releases"
+	case host == "gitlab.com":
+		return source + "/-/releases"
+	default:
+		return ""
+	}
+}
+
+func splitSource(address string) (host string, segments []string) {
+	parts := strings.Split(strings.TrimPrefix(address, "https://"), "/")
+	return strings.TrimPrefix(strings.ToLower(parts[0]), "www."), parts[1:]
+}

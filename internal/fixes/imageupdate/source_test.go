@@ -1,0 +1,33 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestOnlyAPlainAddressIsASource(t *testing.T) {
+	const github = "https://github.com/shop/web"
+	for stated, want := range map[string][2]string{
+		github:                         {github, github + "/releases"},
+		github + ".git#0c4fe91:alpine": {github, github + "/releases"},
+		" https://www.GitHub.com/shop/web/issues/1/": {github, github + "/releases"},
+		"https://github.com/shop":                    {"https://github.com/shop"},
+		"https://gitlab.com/a/b/c/-/tree/main":       {"https://gitlab.com/a/b/c", "https://gitlab.com/a/b/c/-/releases"},
+		"https://git.example.com:8443/a/b/c":         {"https://git.example.com:8443/a/b/c"},
+	} {
+		source := ParseSource(stated)
+		NewWithT(t).Expect([2]string{source, ReleasesOf(source)}).To(Equal(want), stated)
+	}
+
+	for _, stated := range []string{
+		"", "http://github.com/shop/web", "git@github.com:shop/web.git", "javascript:alert(1)", "https://user:token@github.com/shop/web",
+		github + "?token=1", github + ") @admin", github + "\n/merge", github + "><img>", github + "/../../other", github + strings.Repeat("a", 256),
+	} {
+		NewWithT(t).Expect(ParseSource(stated)).To(BeEmpty(), stated)
+	}
+}

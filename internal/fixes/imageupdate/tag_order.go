@@ -1,0 +1,127 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// newerTag is a release that follows the running tag, and has the same variant.
+type newerTag struct {
+	name    string
+	numbers []int
+	kind    UpdateType
+	// series holds the numbers that the release shares with its patches.
+	series []int
+}
+
+// listNewer returns the releases from newest to oldest, whatever the scope.
+func listNewer(image candorv1alpha1.Artifact, tags []string) []newerTag {
+	base, isVersioned := parseVersion(image.Tag)
+	if !isVersioned {
+		return nil
+	}
+
+	related := map[string]version{}
+	for _, tag := range tags {
+		if v, _ := parseVersion(tag); v.variant == base.variant {
+			related[tag] = v
+		}
+	}
+
+	var newer []newerTag
+	hasVariantNumber := base.hasVariantNumber(related)
+	for tag, v := range related {
+		isOtherVariant := hasVariantNumber && v.numbers[base.dotted] != base.numbers[base.dotted]
+		if v.isNewerRelease(base) && !isOtherVariant {
+			series := v.series(image.Repository)
+			newer = append(newer, newerTag{tag, v.numbers, compareSeries(base.series(image.Repository), series), series})
+		}
+	}
+
+	slices.SortFunc(newer, func(a, b newerTag) int {
+		return cmp.Or(slices.Compare(b.numbers, a.numbers), cmp.Compare(a.name, b.name))
+	})
+	return newer
+}
+
+// series returns the major version, followed by the minor version if the repository has any.
+func (v version) series(repository string) []int {
+	return v.numbers[:v.countFixedParts(repository, candorv1alpha1.UpdateScopePatch)]
+}
+
+// NewerTags returns the releases that are newer than image's tag, have the same variant, and are within the scope. The newest patch of the
+// running minor version comes first, then that of the next one, and then the other tags from newest to oldest. An earlier candidate wins a
+// tie, so Candor takes the smallest step that does as much.
+func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
+	var names []string
+	var patch, nextMinor newerTag
+	for _, tag := range listNewer(image, tags) {
+		if !tag.kind.isWithin(scope) {
+			continue
+		}
+
+		names = append(names, tag.name)
+		switch {
+		case tag.kind == UpdateMinor && !slices.Equal(tag.series, nextMinor.series):
+			nextMinor = tag
+		case tag.kind == UpdatePatch && patch.name == "":
+			patch = tag
+		}
+	}
+	return MoveToFront(MoveToFront(names, nextMinor.name), patch.name)
+}
+
+// MoveToFront returns versions with the given one first, if it is among them.
+func MoveToFront(versions []string, first string) []string {
+	return KeepWithin(versions, 1, func(version string) bool { return version == first })
+}
+
+// KeepEarlierChoice reorders the result of NewerTags. Versions before 0.11.0 preferred the newest minor version to the next one. Such an
+// offer keeps its place until there is a newer release, so that an upgrade announces no second proposal for the image.
+func KeepEarlierChoice(u *candorv1alpha1.ImageUpdate, tags []string) []string {
+	isMinor := func(tag string) bool { return distanceOf(u, tag) == UpdateMinor }
+	chosen := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return isMinor(c.Tag) })
+	if chosen < 0 || !IsSame(&u.Status.Candidates[chosen], u.Status.Offer()) {
+		return tags
+	}
+
+	next := slices.IndexFunc(tags, isMinor)
+	offered := slices.Index(tags, u.Status.Offer().Tag)
+	if offered != next+1 || !isNewerTag(tags[offered], tags[next]) {
+		return tags
+	}
+	return slices.Concat(tags[:next], []string{tags[offered], tags[next]}, tags[offered+1:])
+}
+
+// LaterTags returns the nearest and the newest release beyond the scope. Each is the last one of its minor version, or of its major version
+// if that is another one.
+//
+// A tag that has turned out to be an old build stays in the result, so that the status remembers its date, but the next one joins it.
+func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha1.UpdateScope) []string {
+	beyond := slices.DeleteFunc(listNewer(u.Spec.Image, tags), func(tag newerTag) bool { return tag.kind.isWithin(scope) })
+	beyond = slices.CompactFunc(beyond, func(a, b newerTag) bool {
+		if a.kind == UpdateMajor {
+			return a.series[0] == b.series[0]
+		}
+		return slices.Equal(a.series, b.series)
+	})
+
+	var later []string
+	for _, order := range []iter.Seq2[int, newerTag]{slices.Backward(beyond), slices.All(beyond)} {
+		for _, tag := range order {
+			if !slices.Contains(later, tag.name) {
+				later = append(later, tag.name)
+			}
+			if known := FindVersion(u, tag.name); known == nil || !IsFarOlder(*known) {
+				break
+			}
+		}
+	}
+	return later
+}

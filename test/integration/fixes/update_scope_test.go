@@ -1,0 +1,59 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package fixes_test
+
+import (
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+var _ = Describe("A release beyond the scope", func() {
+	It("is named, scanned once for an exploit, and proposed when the scope allows it", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		image := t.pushBuilt("1.0.0", 60*day, "CVE-2099-7711")
+		t.pushBuilt("1.1.0", 900*day)
+		t.pushBuilt("1.2.0", 30*day)
+		awaitAdvice := func(step time.Duration, text string) {
+			GinkgoHelper()
+			awaitSuccess(step, func(g Gomega) {
+				u, _ := t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+				g.Expect(u.Status.Offer()).To(BeNil())
+				g.Expect(runPlugin(ctx, "updates", "-n", t.name, "-o", "json")).To(ContainSubstring(text))
+			})
+		}
+
+		t.run(ctx, "web", image)
+		awaitAdvice(0, "Try the tag 1.2.0, which Candor has not scanned. To let Candor propose minor versions, set spec.fixes.scope")
+		Expect(t.countWrites("jobs")).To(BeZero())
+
+		By("keeping the advice while the scan is forbidden")
+		exploitToday(ctx, "CVE-2099-7711")
+		awaitAdvice(0, "Candor could not scan a release beyond the scope.")
+		awaitAdvice(0, "Try the tag 1.2.0")
+
+		t.allowScans(ctx)
+		awaitAdvice(time.Minute, "Upgrade to the tag 1.2.0, which removes 1 exploited vulnerability")
+		t.awaitJobs(ctx).Should(BeEmpty())
+
+		By("searching again, and widening the scope")
+		fence(ctx)
+		writes := t.countWrites("jobs")
+		searches := t.registry.Requests()
+		clock.Step(time.Hour)
+		await(0, t.registry.Requests).Should(BeNumerically(">", searches))
+
+		policy := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "default"}}
+		Expect(cluster.Client.Patch(ctx, policy, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"fixes": {"scope": "Minor"}}}`)))).To(Succeed())
+		t.finish(ctx, image, "1.2.0")
+		Expect(runPlugin(ctx, "updates", "-n", t.name, "-o", "json")).To(ContainSubstring(`"updateType": "Minor"`))
+		Expect(t.countWrites("jobs")).To(Equal(writes))
+	})
+})
