@@ -38,11 +38,11 @@ func (f Facts) findAlternative(other *Other, c *candorv1alpha1.Candidate) *alter
 
 // newAlternative returns nil unless c can be merged.
 func newAlternative(u *candorv1alpha1.ImageUpdate, url string, c *candorv1alpha1.Candidate) *alternative {
-	effect := judgment.RuleFor(u, c).Effect
-	if c == nil || !c.Verdict.IsGain() || effect.ForbidsMerge() {
+	rule := judgment.RuleFor(u, c)
+	if c == nil || !c.Verdict.IsGain() || rule.Effect.ForbidsMerge() {
 		return nil
 	}
-	return &alternative{url: url, candidate: c, needsPerson: effect == judgment.Review}
+	return &alternative{url: url, candidate: c, needsPerson: rule.IsTradeOff()}
 }
 
 // hasSoundPullRequest reports whether Candor has opened a pull request that it recommends. The checks do not count, because each run of a

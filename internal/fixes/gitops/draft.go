@@ -22,9 +22,9 @@ const tradeOffMarker = "<!-- candor trade-off -->"
 
 func isTradeOffBody(body string) bool { return strings.Contains(body, "\n"+tradeOffMarker) }
 
-// NeedsDraft reports whether a person must decide about u's offer, so that nothing may merge it automatically.
+// NeedsDraft reports whether u's offer is a trade-off, so that nothing may merge it automatically.
 func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
-	return judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Review
+	return judgment.RuleFor(u, u.Status.Offer()).IsTradeOff()
 }
 
 // EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
@@ -46,7 +46,7 @@ func CanReopen(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
 // isUnguardedTradeOff reports whether the open pull request could be merged although no user has accepted its trade-off.
 func (f Facts) isUnguardedTradeOff() bool {
 	isMarkedReady := isTradeOffBody(f.Pull.Body) && !f.Record.DraftsUnsupported
-	return f.rule().Effect == judgment.Review && !f.Pull.IsDraft && !isMarkedReady
+	return f.rule().IsTradeOff() && !f.Pull.IsDraft && !isMarkedReady
 }
 
 // additionsFormat is that of a line in the description of a trade-off. It has the numbers of CRITICAL, HIGH and all added vulnerabilities.
@@ -65,7 +65,7 @@ func additionsMarker(added *candorv1alpha1.VulnerabilitySet, omitSeverities bool
 // exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. A
 // description from before version 0.8.0 gets the numbers with its next revision.
 func (f Facts) exceedsAcceptedTradeOff() bool {
-	if f.rule().Effect != judgment.Review || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
+	if !f.rule().IsTradeOff() || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
 		return false
 	}
 	var critical, high, total int32

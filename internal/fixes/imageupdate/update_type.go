@@ -60,9 +60,13 @@ func ListMajorChanges(c *candorv1alpha1.Candidate) []candorv1alpha1.ImageChange 
 	return slices.DeleteFunc(slices.Clone(c.Chart.Images), func(change candorv1alpha1.ImageChange) bool { return typeOfChange(change) != UpdateMajor })
 }
 
-// DescribeMove returns a phrase such as "vault from 1.21.2 to 2.0.2".
-func DescribeMove(change candorv1alpha1.ImageChange) string {
-	return fmt.Sprintf("%.60s from %.60s to %.60s", path.Base(change.To.Repository), change.From.Tag, change.To.Tag)
+// NameMajorChanges returns a phrase such as "vault from 1.21.2 to 2.0.2", or an empty string. c can be nil.
+func NameMajorChanges(c *candorv1alpha1.Candidate) string {
+	var names []string
+	for _, change := range ListMajorChanges(c) {
+		names = append(names, fmt.Sprintf("%.60s from %.60s to %.60s", path.Base(change.To.Repository), change.From.Tag, change.To.Tag))
+	}
+	return nameFirst(names)
 }
 
 // NameSkippedMinors returns a phrase such as "between 1.25 and 1.29", or an empty string if an image skips no minor version. It names only

@@ -75,8 +75,13 @@ func describeTradeOff(r *Row) Phrase {
 }
 
 func describeMajorUpdate(r *Row) Phrase {
+	detail := imageupdate.DescribeEffect(r.scanned())
+	if images := imageupdate.NameMajorChanges(r.Candidate); images != "" {
+		detail = "takes " + images + ", " + detail
+	}
+
 	return Phrase{
-		Before: "Review the major update", After: ", which", Detail: imageupdate.DescribeEffect(r.scanned()),
+		Before: "Review the major update", After: ", which", Detail: detail,
 		Advice: "Read the release notes before you merge it.",
 	}
 }

@@ -192,7 +192,7 @@ func (r *Row) isBeingRescanned() bool {
 // isSetByOthers reports whether a user or another tool has chosen the version. Candor proposes no major or declined version itself.
 func (r *Row) isSetByOthers() bool { return r.IsInFiles && r.Other.Number != 0 }
 
-// IsMajor reports whether the major version changes.
+// IsMajor reports whether the major version of the tag or the chart changes.
 func (r *Row) IsMajor() bool {
 	return r.isSetByOthers() && imageupdate.IsOtherMajor(r.Update, r.Other.Version)
 }

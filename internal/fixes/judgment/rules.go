@@ -55,6 +55,9 @@ type Rule struct {
 	step    func(*Row) Phrase
 }
 
+// IsTradeOff reports whether a person must accept added vulnerabilities.
+func (r Rule) IsTradeOff() bool { return r.Objection == candorv1alpha1.ObjectionTradeOff }
+
 // rules starts with the gravest rule. The first one that applies decides.
 var rules = []Rule{
 	{
@@ -142,7 +145,7 @@ var rules = []Rule{
 	},
 	{
 		Objection: candorv1alpha1.ObjectionMajorUpdate, Effect: Review, Reason: string(candorv1alpha1.ObjectionMajorUpdate),
-		applies: (*Row).IsMajor,
+		applies: func(r *Row) bool { return r.IsMajor() || len(imageupdate.ListMajorChanges(r.Candidate)) > 0 },
 		step:    describeMajorUpdate,
 		Fact:    "is a major update",
 		Comment: "Read the release notes of {update} before you merge this pull request.",

@@ -181,11 +181,14 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 		return stepOfAdvice(advice)
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
-	case opensNoPullRequests && judgment.RuleFor(u, offer).Effect == judgment.Review:
+	case opensNoPullRequests && judgment.RuleFor(u, offer).IsTradeOff():
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
 			Message: fmt.Sprintf("If you accept that the update adds %s, deploy it.", judgment.NameWorst(offer.Added)),
 		}
+	case opensNoPullRequests && imageupdate.NameMajorChanges(offer) != "":
+		message := "Read the release notes before you deploy the new version, which takes " + imageupdate.NameMajorChanges(offer) + "."
+		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, Message: message}
 	case opensNoPullRequests:
 		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, Message: "Deploy the new version."}
 	case AwaitsRollout(u):
