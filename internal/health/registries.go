@@ -18,6 +18,13 @@ import (
 func checkRegistries(c *Cluster, check *Check) {
 	check.addGap(c.Updates.Gap)
 	updates := c.listUpdates()
+	listed := sets.New[string]()
+	for _, u := range updates {
+		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
+			listed.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
+		}
+	}
+
 	for _, u := range updates {
 		s := subjectOfUpdate(u)
 		conditionTypes := []string{candorv1alpha1.ConditionRegistryAvailable, candorv1alpha1.ConditionChartAvailable}
@@ -29,7 +36,7 @@ func checkRegistries(c *Cluster, check *Check) {
 			switch found := s.find(conditionType); {
 			case slices.Contains(registryFailures, found.Reason):
 				fixes := findClusterFixes(c.ClusterPolicies.Items, u.Spec.ClusterPolicy)
-				check.add(rateRegistryFailure(found.Reason, fixes), s.name, found.Message)
+				check.add(rateRegistryFailure(found.Reason, fixes, len(listed) > 0), s.name, found.Message)
 			case slices.Contains(registryLimits, found.Reason):
 				check.add(Warning, s.name, found.Message)
 			}
@@ -40,12 +47,6 @@ func checkRegistries(c *Cluster, check *Check) {
 		}
 	}
 
-	listed := sets.New[string]()
-	for _, u := range updates {
-		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
-			listed.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
-		}
-	}
 	if len(listed) > 0 {
 		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(sets.List(listed))+".")
 	}
@@ -71,16 +72,17 @@ func findClusterFixes(policies []candorv1alpha1.ClusterSignalPolicy, name string
 
 // rateRegistryFailure returns the status for a registry that Candor cannot read. Most clusters run some private images, so a policy for the
 // whole cluster is correct without access to them. fixes is nil under a SignalPolicy, which uses the pull Secrets of its workloads.
-func rateRegistryFailure(reason string, fixes *candorv1alpha1.ClusterFixes) Status {
-	hasCredentials := fixes == nil || fixes.RegistrySecretRef != nil
+func rateRegistryFailure(reason string, fixes *candorv1alpha1.ClusterFixes, reachesAnyRegistry bool) Status {
 	isDenied := reason == candorv1alpha1.ReasonRegistryUnauthorized || reason == candorv1alpha1.ReasonChartUnauthorized
 
 	switch {
-	case hasCredentials:
+	case fixes == nil:
+		return Failed
+	case isDenied && fixes.RegistrySecretRef != nil:
 		return Failed
 	case isDenied:
 		return Warning
-	case fixes.Mode == candorv1alpha1.FixModeSuggest: // a private registry can also have a private address or CA
+	case reachesAnyRegistry: // a private registry can also have a private address or CA
 		return Warning
 	default:
 		return Failed

@@ -13,21 +13,25 @@ import (
 func TestAPrivateImageDoesNotFailAFirstInstallation(t *testing.T) {
 	for _, c := range []struct {
 		fixes, condition, reason string
+		hasPublicImage           bool
 		want                     Status
 	}{
-		{"{mode: Suggest}", "RegistryAvailable", "RegistryUnauthorized", Warning},
-		{"{mode: Suggest}", "RegistryAvailable", "RegistryUnavailable", Warning},
-		{"{mode: Suggest}", "Ready", "RegistryUnauthorized", Warning},
-		{"{mode: PullRequest}", "RegistryAvailable", "RegistryUnauthorized", Warning},
-		{"{mode: PullRequest}", "ChartAvailable", "ChartUnauthorized", Warning},
-		{"{mode: PullRequest}", "RegistryAvailable", "RegistryUnavailable", Failed},
-		{"{mode: Suggest, registrySecretRef: {name: pull}}", "RegistryAvailable", "RegistryUnauthorized", Failed},
+		{"{mode: Suggest}", "RegistryAvailable", "RegistryUnauthorized", false, Warning},
+		{"{mode: Suggest}", "Ready", "RegistryUnauthorized", false, Warning},
+		{"{mode: PullRequest}", "RegistryAvailable", "RegistryUnavailable", true, Warning},
+		{"{mode: Suggest}", "RegistryAvailable", "RegistryUnavailable", false, Failed},
+		{"{registrySecretRef: {name: pull}}", "RegistryAvailable", "RegistryUnauthorized", true, Failed},
+		{"{registrySecretRef: {name: pull}}", "RegistryAvailable", "RegistryUnavailable", true, Warning},
+		{"{mode: PullRequest}", "ChartAvailable", "ChartUnauthorized", false, Warning},
 	} {
 		g, f := NewWithT(t), newFixture()
 		f.platform.Name = "platform"
 		f.Updates.Items[0].Spec.ClusterPolicy = "platform"
 		g.Expect(yaml.UnmarshalStrict([]byte(c.fixes), f.platform.Spec.Fixes)).To(Succeed())
 		f.update.set("False", c.reason, c.condition)
+		if c.hasPublicImage {
+			f.Updates.Items = append(f.Updates.Items, newFixture().Updates.Items...)
+		}
 
 		report := Run(f.Cluster)
 		g.Expect(report.namesWith(c.want)).To(ConsistOf("Registries"), "%v", c)

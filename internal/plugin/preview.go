@@ -54,7 +54,8 @@ namespaces unless you add -n. A file does not show what runs, so the plan can
 include old revisions of a workload.
 
 A preview is limited to 50,000 reports. RHACS has one for each container. In a
-file, each report is limited to 32 MiB of JSON or 4 MiB of YAML.`,
+file, each report is limited to about 500,000 values, and to 32 MiB of JSON or
+4 MiB of YAML.`,
 		Example: "  kubectl candor preview -A\n  kubectl candor preview -n team-a --ui\n  kubectl candor preview -f reports.json --kev=none",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return p.run(cmd) },
 	}

@@ -108,7 +108,7 @@ func (s *source) readCentral(ctx context.Context, search *triage.Search) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err != nil:
-		return fmt.Errorf("reading Central, because ROX_ENDPOINT is set: %w", err)
+		return fmt.Errorf("reading Central: %w; to read Trivy Operator's reports instead, unset ROX_ENDPOINT", err)
 	case s.count == 0:
 		return fmt.Errorf("RHACS lists no workloads in %s; select another namespace with -n, or all with -A, or check the token's access scope", s.Scope)
 	default:
