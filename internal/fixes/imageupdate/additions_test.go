@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
@@ -50,4 +52,31 @@ func TestANewExploitForAnAdditionOutdatesTheVerdict(t *testing.T) {
 	g.Expect(o.AdditionsHash(newBaseline("alpine").Judge(candorv1alpha1.Candidate{}, report), nil)).NotTo(BeEmpty())
 	o.Exploits.AnnotateEntries(report.Entries, nil)
 	g.Expect(o.AdditionsHash(newBaseline("alpine").Judge(candorv1alpha1.Candidate{}, report), nil)).To(BeEmpty())
+}
+
+func TestASuppressionMattersOnlyForAnAdditionThatAffectsTheVerdict(t *testing.T) {
+	const addsX = "removed: {total: 1}, added: {top: [{id: X}]}, "
+	checkCandidates(t, DependsOnSuppressions, []example{
+		{true, addsX + "verdict: Rejected"},
+		{true, addsX + "verdict: Better, addedSuppressed: {}"},
+		{false, addsX + "verdict: Better"},
+		{false, "added: {top: [{id: X}]}"},
+		{false, "removed: {total: 1}"},
+	})
+}
+
+func TestAnImageWithoutFindingsAcceptsNoAdditionByDefault(t *testing.T) {
+	NewWithT(t).Expect(Outlook{}.Accepted(Replacement{}, []findings.Entry{{ID: "X"}})).To(BeEmpty())
+}
+
+func TestAChangedStatementOutdatesAVerdictButARuleForWholeFindingsDoesNot(t *testing.T) {
+	g := NewWithT(t)
+	hash := func(resources string) string {
+		outlook := Outlook{Rules: suppression.NewRules(fromYAML[suppression.Resources](resources), 0)}
+		c := fromYAML[candorv1alpha1.Candidate]("removed: {total: 1}, added: {top: [{id: X}]}")
+		return outlook.AdditionsHash(c, []Replacement{{Image: candorv1alpha1.Artifact{Repository: "shop/web"}}})
+	}
+	const stating = "VEXSources: [{spec: {imageRepositories: [shop/web]}, status: {statements: [{vulnerabilityIDs: [X], status: %s}]}}]"
+	g.Expect(hash(fmt.Sprintf(stating, candorv1alpha1.VEXAffected))).NotTo(Equal(hash(fmt.Sprintf(stating, candorv1alpha1.VEXNotAffected))))
+	g.Expect(hash("Suppressions: [{spec: {reason: all}}]")).To(BeEmpty())
 }

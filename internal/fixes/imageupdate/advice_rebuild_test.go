@@ -78,3 +78,52 @@ func TestAdviceWithoutAnOfferNamesWhatTheImageNeeds(t *testing.T) {
 		})
 	}
 }
+
+func TestARebuildIsTheAdviceUnlessACandidateShowsAnotherStep(t *testing.T) {
+	const rejected, later = "candidates: [{verdict: Rejected, companions: [{}], ", "{tag: 1.1.0, beyondScope: true, "
+	rebuild := HaveSuffix("ask its publisher for a new build.")
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) string { return adviseAfterSearch(u).Message }, []example{
+		{ContainSubstring("together with worker"), hasWorker + rejected + "}]"},
+		{rebuild, hasWorker + rejected + "removed: {}}]"},
+		{rebuild, rejected + "}]"},
+		{rebuild, "candidates: [{tag: 1.0.1}, " + later + "}]"},
+		{rebuild, "candidates: [" + later + builtLongAgo + "verdict: Rejected}]"},
+		{rebuild, "candidates: [{adviceOnly: true, verdict: Unknown}]"},
+		{ContainSubstring("later release is refused"), "candidates: [" + later + "reason: Unavailable, message: is refused}]"},
+		{ContainSubstring("could not compare"), "candidates: [" + later + "verdict: Unknown}]"},
+		{ContainSubstring("new CRDs"), hasCRDs + "candidates: [" + later + "}]"},
+	})
+}
+
+func TestWithoutAFixedPackageAnUnscannedTagIsNotWorthTrying(t *testing.T) {
+	const later = "candidates: [{tag: 2.0.0, beyondScope: true, "
+	unfixed := Situation{IsSearched: true, Needs: &Needs{Entries: []findings.Entry{systemEntry("B", "zlib", "")}}}
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) candorv1alpha1.AdviceAction {
+		return AdviseWithoutOffer(u, unfixed).Action
+	}, []example{
+		{candorv1alpha1.AdviceAwaitFix, later + "}]"},
+		{candorv1alpha1.AdviceChangeTag, later + removesOne + "}]"},
+		{candorv1alpha1.AdviceChangeRelease, later + "chart: {version: v2}}]"},
+	})
+	NewWithT(t).Expect(AdviseWithoutOffer(updateWith(""), Situation{Needs: &Needs{}})).To(BeNil(), "the Findings are about to end")
+}
+
+func TestAPackageWithTwoInstalledVersionsIsNamedOnce(t *testing.T) {
+	other := systemEntry("B", "zlib", "2.0-2")
+	other.Installed = "2.0-1"
+	needs := Needs{Entries: []findings.Entry{systemEntry("A", "zlib", "1.0-2"), other}}
+	NewWithT(t).Expect(strings.Count(needs.String(), "zlib")).To(Equal(1))
+}
+
+func TestALaterReleaseMustPromiseMoreThanTheOffer(t *testing.T) {
+	const offer, later = "proposal: {" + removesOne + "}, ", "{tag: 2.0.0, beyondScope: true, "
+	checkStatuses(t, LaterRelease, []example{
+		{haveTag("2.0.0"), offer + "candidates: [" + later + "verdict: Better, removed: {total: 2}}]"},
+		{haveTag("2.0.0"), "candidates: [{tag: 1.1.0, beyondScope: true}, " + later + removesOne + "}]"},
+		{haveTag("1.0.0"), "candidates: [{tag: 1.0.0, digest: rebuilt, beyondScope: true, chart: {}}]"},
+		{BeNil(), offer + "candidates: [" + later + removesOne + "}]"},
+		{BeNil(), offer + "candidates: [{chart: {}, verdict: Better, removed: {total: 2}}]"},
+		{BeNil(), "candidates: [{verdict: Unknown}]"},
+		{BeNil(), "candidates: [{verdict: Unknown, chart: {images: [{}]}}]"},
+	})
+}

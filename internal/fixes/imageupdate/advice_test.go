@@ -54,3 +54,53 @@ func TestIgnoreMatchesWholeNames(t *testing.T) {
 	g.Expect(ignoring("other").IgnoredInRelease(u)).To(BeEmpty())
 	g.Expect((&Settings{}).IgnoredInRelease(u)).To(BeEmpty())
 }
+
+func TestTheAdviceNamesWhoChoosesTheImage(t *testing.T) {
+	for _, test := range []struct {
+		owner   Owner
+		keyword string
+	}{
+		{Owner{IsProvider: true}, "add-on"},
+		{Owner{IsInjector: true}, "injects"},
+		{Owner{IsOLM: true, Kind: KindClusterExtension}, "spec.source.catalog"},
+		{Owner{IsOLM: true, Subscription: &Subscription{InstallPlan: "plan"}}, "approve"},
+		{Owner{IsOLM: true, Name: "unversioned", Subscription: &Subscription{IsLatest: true, Channels: []Channel{{Head: "next", Version: "2.0.0"}}}}, "Choose a newer channel"},
+		{Owner{IsOLM: true, Name: "head", Subscription: &Subscription{Channels: []Channel{{Head: "head", Version: "2.0.0"}}}}, "no stable channel"},
+	} {
+		g := NewWithT(t)
+		u := updateWith("")
+		u.Status.Advice = AdviseOwner(test.owner)
+		g.Expect(u.Status.Advice.Message).To(ContainSubstring(test.keyword))
+		g.Expect(IsAddOn(u)).To(Equal(test.owner.IsProvider))
+		g.Expect(IsManagedByOLM(u)).To(Equal(test.owner.IsOLM))
+		g.Expect(DescribeNeeds(u.Status.Advice)).To(BeEmpty())
+	}
+}
+
+func TestOnlyAConfirmedOriginIsADeployer(t *testing.T) {
+	checkStatuses(t, HasDeployer, []example{{false, ""}, {false, "origin: {message: denied}"}, {true, "origin: {kind: Application}"}})
+}
+
+func TestOnlyASingleCronJobCanStandInForAnInjectedImage(t *testing.T) {
+	for containers, want := range map[string]bool{"{kind: CronJob}": true, "{kind: Deployment}": false, "{kind: CronJob}, {}": false} {
+		NewWithT(t).Expect(MayBeStandIn(new(fromYAML[candorv1alpha1.ImageUpdate]("spec: {containers: ["+containers+"]}")))).To(Equal(want), containers)
+	}
+}
+
+func TestOnlyAMinorTagOfAControllerNeedsTheWholeInstallation(t *testing.T) {
+	checkStatuses(t, AdviseInstallation, []example{
+		{HaveField("Action", candorv1alpha1.AdviceUpdateInstallation), hasCRDs + "proposal: {tag: 1.1.0}"},
+		{BeNil(), hasCRDs + "proposal: {tag: 1.0.1}"},
+		{BeNil(), hasCRDs + "proposal: {tag: 1.0.0}"},
+		{BeNil(), hasCRDs + "proposal: {tag: 1.1.0}, candidates: [{chart: {}}]"},
+	})
+}
+
+func TestOnlyTheScannedReleaseThatTheAdviceNamesIsAdvised(t *testing.T) {
+	const later = "advice: {digest: a}, candidates: [{tag: 2.0.0, beyondScope: true, "
+	checkStatuses(t, Advised, []example{
+		{haveTag("2.0.0"), later + "digest: a, verdict: Better}]"},
+		{BeNil(), later + "digest: b, verdict: Better}]"},
+		{BeNil(), later + "digest: a}]"},
+	})
+}

@@ -119,7 +119,7 @@ func (s *Settings) minimumAgeTime(c *candorv1alpha1.Candidate, now time.Time) me
 		since = datesOf(c).CandidateTime
 	}
 	end := since.Add(s.minimumAge())
-	if since.IsZero() || s.minimumAge() == 0 || !end.After(now) || c.AdviceOnly {
+	if s.minimumAge() == 0 || !end.After(now) || c.AdviceOnly {
 		return metav1.Time{}
 	}
 	return metav1.NewTime(end)

@@ -330,3 +330,19 @@ func TestAChartVersionIsNewIfItOrOneOfItsImagesIs(t *testing.T) {
 		NewWithT(t).Expect(!u.Status.Candidates[0].FirstSeenTime.IsZero()).To(Equal(test.isNew), "%+v", test)
 	}
 }
+
+func TestOnlyAGainThatCandorCanProposeIsAwaitedOrProposedEarly(t *testing.T) {
+	g := NewWithT(t)
+	u := updateWith("candidates: [{" + waitsForAge + "verdict: Rejected, removed: {exploited: 1}}, {" + waitsForAge + removesOne + "tag: 2.0.0, beyondScope: true}]")
+	g.Expect(IsProposedEarly(&u.Status.Candidates[0])).To(BeFalse())
+	g.Expect(Awaited(&u.Status)).To(BeNil())
+}
+
+func TestWithoutAMinimumAgeASearchKeepsNoVersion(t *testing.T) {
+	NewWithT(t).Expect((&Settings{}).KeptVersion(&updateWith("proposal: {tag: 1.0.1}").Status)).To(BeEmpty())
+}
+
+func TestAReleaseIsAsYoungAsItsYoungestImage(t *testing.T) {
+	dates := NewBuildDates([]ImageDates{{Offered: buildTime}, {Offered: buildTime.Add(-day)}}, buildTime)
+	NewWithT(t).Expect(dates.CandidateTime.Time).To(BeTemporally("==", buildTime))
+}

@@ -31,3 +31,9 @@ func TestAnInterruptedRenderingWaitsLongerEachTime(t *testing.T) {
 	u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "now"}
 	g.Expect(NextAttempt(last, u, "restarted", now.Add(-time.Hour))).To(HaveField("Interruptions", BeZero()))
 }
+
+func TestAManagerThatHasSurvivedItsAttemptCountsNoInterruption(t *testing.T) {
+	last := &candorv1alpha1.RenderAttempt{Process: "same", RetryHash: Hash(""), Interruptions: 1}
+	NewWithT(t).Expect(NextAttempt(last, updateWith(""), "same", buildTime)).To(And(
+		HaveField("Interruptions", int32(1)), HaveField("RetryTime.Time", BeTemporally("==", buildTime.Add(30*time.Minute)))))
+}

@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,7 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestOnlyAnImageThatNamesOneBuildIsComparedWithTheNewest(t *testing.T) {
@@ -174,4 +177,24 @@ func TestARejectionOfABuildEndsWhenItsTagMoves(t *testing.T) {
 	}
 	found := Builds{Candidates: []candorv1alpha1.Candidate{earlier[0], {Tag: "main", Digest: "d"}, {Tag: "master", Digest: "e"}}}
 	NewWithT(t).Expect(found.WhileWaiting(earlier)).To(HaveExactElements(earlier[0], earlier[2]))
+}
+
+func TestAnAbandonedTagDoesNotHideTheNextBuild(t *testing.T) {
+	search := BuildSearch{
+		Earlier: []candorv1alpha1.Candidate{{Digest: "latest", AdviceOnly: true, BuildDates: builtAfter(-day)}},
+		Resolve: func(tag string) (string, error) { return tag, nil },
+	}
+	NewWithT(t).Expect(search.Run()).To(HaveField("Candidates", HaveExactElements(haveTag("latest"), haveTag("main"))))
+}
+
+func TestABuildIsAdvisedDespiteAnUnfixedExploitOrAnUndatedImage(t *testing.T) {
+	u, needs := withBuild("main", leavesExploit, &candorv1alpha1.BuildDates{CandidateTime: metav1.NewTime(buildTime)})
+	needs.Entries[slices.IndexFunc(needs.Entries, func(e findings.Entry) bool { return e.Exploit != nil })].Fixed = ""
+	NewWithT(t).Expect(AdviseWithoutOffer(u, Situation{Needs: needs}).Message).To(match.Substrings("Deploy the build", "date is missing"))
+}
+
+func TestAVersionDoesNotMoveAndATagWithoutADigestCannotBeFollowed(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(IsMovingTag("1.2.3")).To(BeFalse())
+	g.Expect(IsFloating(candorv1alpha1.Artifact{Tag: "stable"})).To(BeFalse())
 }

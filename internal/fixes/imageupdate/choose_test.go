@@ -67,3 +67,23 @@ func TestABetterCandidateComesFirstUnlessATradeOffRemovesMoreExploits(t *testing
 		NewWithT(t).Expect(status.Proposal != nil).To(Equal(test.want == "better"), name)
 	}
 }
+
+func TestTheImagesOfAReleaseFollowOnePullRequest(t *testing.T) {
+	u := updateWith("candidates: [{tag: 1.0.2, verdict: TradeOff, removed: {exploited: 1}, added: {}}, {" + removesOne + "tag: 1.0.1}]")
+	checkStatuses(t, func(sibling *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+		return ChooseFor(u, []*candorv1alpha1.ImageUpdate{sibling})
+	}, []example{
+		{haveTag("1.0.2"), ""},
+		{haveTag("1.0.1"), "pullRequest: {draftsUnsupported: true}"},
+		{haveTag("1.0.1"), "pullRequest: {state: Merged, tag: 1.0.1}"},
+	})
+}
+
+func TestAVersionThatKeepsTheImageIsNoOfferForIt(t *testing.T) {
+	NewWithT(t).Expect(ChooseFor(updateWith("candidates: [{"+removesOne+"chart: {images: ["+changesDB+"]}}]"), nil)).To(BeNil())
+}
+
+func TestADeclinedVersionIsNotWorthAWait(t *testing.T) {
+	u := updateWith("pullRequest: {declinedTags: [1.0.1, 1.0.2]}, candidates: [{" + removesOne + waitsForAge + "tag: 1.0.2}, {" + removesOne + "tag: 1.0.1}]")
+	NewWithT(t).Expect(Choose(&u.Status)).To(haveTag("1.0.1"))
+}

@@ -37,3 +37,22 @@ func TestFindingsShareTheImageUpdateForTheirDigest(t *testing.T) {
 func specsWithoutOrigins(settings *Settings, all []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
 	return Inventory{Settings: settings, Findings: all, OriginOf: func(candorv1alpha1.WorkloadReference) string { return "" }}.Specs()
 }
+
+func TestOnlyAPresentOrLastKnownImageNeedsAnUpdate(t *testing.T) {
+	const image = "evidence: {artifact: {repository: web}}, "
+	parse := func(spec string) *candorv1alpha1.Finding {
+		f := &candorv1alpha1.Finding{Spec: fromYAML[candorv1alpha1.FindingSpec]("source: {provider: trivy, kind: Deployment, name: web}, " + spec)}
+		f.Name = findings.IdentityOf(f).FindingName()
+		return f
+	}
+	checkExamples(t, parse, needsUpdate, []example{
+		{true, image + "observed: Stale"},
+		{false, image + "observed: Stale, wasResolved: true"},
+		{false, "observed: StillPresent"},
+		{false, "observed: StillPresent, evidence: {}"},
+	})
+
+	foreign := parse(image + "observed: StillPresent")
+	foreign.Name = "created-by-a-user"
+	NewWithT(t).Expect(needsUpdate(foreign)).To(BeFalse())
+}

@@ -33,3 +33,16 @@ func TestAReportWithoutADigestPointsToTrivysMode(t *testing.T) {
 	u.Spec.Image.Digest = "sha256:1"
 	NewWithT(t).Expect(ExplainFailedScan(u, "shop")).NotTo(ContainSubstring("trivy.command"))
 }
+
+func TestASharedJobHasOnlyThePolicysCredentials(t *testing.T) {
+	workload := fromYAML[corev1.PodTemplateSpec]("spec: {serviceAccountName: team, imagePullSecrets: [{name: team}]}")
+	for secret, want := range map[string][]corev1.LocalObjectReference{"": nil, "platform": {{Name: "platform"}}} {
+		job := NewSharedJob(runningTag("1.0.0", "1.0.1"), JobName("1", CurrentContainer), workload, &Settings{RegistrySecret: secret})
+		NewWithT(t).Expect(job.Spec.Template.Spec).To(And(HaveField("ServiceAccountName", ""), HaveField("ImagePullSecrets", Equal(want))))
+	}
+}
+
+func TestARunningImageIsComparedOnlyWithItsOwnReplacements(t *testing.T) {
+	u := updateWith("candidates: [{digest: a, companions: [{to: {digest: b}}]}]")
+	NewWithT(t).Expect(CandidatesOf(u, CurrentContainer)).To(ConsistOf(ContainerFor(u.Status.Candidates[0])))
+}

@@ -106,8 +106,8 @@ func ParseNewer(u *candorv1alpha1.ImageUpdate, word string) string {
 
 func isNewerTag(tag, other string) bool {
 	v, _ := parseVersion(tag)
-	base, isVersioned := parseVersion(other)
-	return isVersioned && v.isNewerRelease(base)
+	base, _ := parseVersion(other)
+	return v.isNewerRelease(base)
 }
 
 func isNewerChart(version, other string) bool {

@@ -57,3 +57,67 @@ func TestOnlyVersionsWithinTheScopeCanBeProposed(t *testing.T) {
 		NewWithT(t).Expect(strings.Join(versions, " ")).To(Equal(test.want))
 	}
 }
+
+func TestAWordIsAVersionOnlyIfItFollowsTheRunningOne(t *testing.T) {
+	const chart = "registryCheck: {kind: Chart}, origin: {chart: store, chartVersion: "
+	for _, test := range []struct{ status, word, want string }{
+		{"", "v1.0.1", "1.0.1"},
+		{"", "1.0.0", ""},
+		{"", "1.0.1-alpine", ""},
+		{"origin: {chart: store, chartVersion: 4.0.0}", "1.0.1", "1.0.1"},
+		{chart + "4.0.0}", "1.0.1", ""},
+		{chart + "4.0.0}", "v4.1.0", "4.1.0"},
+		{chart + "v4.0.0}", "4.1.0", "v4.1.0"},
+		{chart + "4.0.0}", "4.1.0-rc.1", ""},
+		{chart + "4.x}", "4.1.0", ""},
+		{chart + "v4.0.0}", "4.1.0+" + strings.Repeat("a", 122), ""},
+	} {
+		NewWithT(t).Expect(ParseNewer(updateWith(test.status), test.word)).To(Equal(test.want), "%+v", test)
+	}
+}
+
+func TestAMergedVersionAndAPinnedDigestAreInputsOfTheSearch(t *testing.T) {
+	u := updateWith("pullRequest: {state: Merged, external: true, tag: 1.0.1, others: [{version: 1.0.2, digest: a}, {version: 1.0.3}]}")
+	NewWithT(t).Expect(OtherInputs(&u.Status)).To(Equal([]string{"1.0.1", "1.0.2", "1.0.3", "a"}))
+}
+
+func TestAVerdictAppliesOnlyToTheImagesThatWereScanned(t *testing.T) {
+	const (
+		sets   = "pullRequest: {others: [{placeHash: p, version: 1.0.1}]}, "
+		pins   = "pullRequest: {others: [{placeHash: p, version: 1.0.1, digest: a}]}, "
+		better = "candidates: [{tag: 1.0.1, digest: a, verdict: Better}]"
+	)
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) bool { return VerdictOn(u, &u.Status.PullRequest.Others[0]) != nil }, []example{
+		{true, sets + better},
+		{true, pins + better},
+		{true, pins + "candidates: [{tag: 1.0.1, digest: none, verdict: Rejected}]"},
+		{true, sets + "candidates: [{tag: 1.0.1, verdict: Unknown, reason: EndOfLife}]"},
+		{true, sets + "candidates: [{tag: 1.0.1}], proposal: {tag: 1.0.1, verdict: Better}"},
+		{true, hasWorker + "pullRequest: {others: [{placeHash: p, version: 1.0.0}]}, candidates: [{tag: 1.0.0, verdict: Better}]"},
+		{false, "pullRequest: {others: [{version: 1.0.1}]}, " + better},
+		{false, sets + hasWorker + better},
+		{false, pins + "candidates: [{tag: 1.0.1, digest: b, verdict: Better}]"},
+		{false, sets + "candidates: [{tag: 1.0.1, digest: none, verdict: Unknown, reason: Unavailable}]"},
+		{false, sets + "proposal: {tag: 1.0.2, verdict: Better}"},
+		{false, sets + "proposal: {tag: 1.0.1, verdict: Better, runningIn: staging}"},
+	})
+}
+
+func TestPeopleSeeAnExternalPullRequestsVersionOnlyIfItIsAGain(t *testing.T) {
+	const external, better = "pullRequest: {state: Open, external: true, tag: 2.0.0}, ", "candidates: [{tag: 2.0.0, verdict: Better}], "
+	g := NewWithT(t)
+	u := updateWith(external + better + "proposal: {tag: 1.0.1}")
+	g.Expect(WithLinkedOffer(u).Status.Offer()).To(haveTag("2.0.0"))
+	u.Spec.Containers = nil
+	g.Expect(WithLinkedOffer(u).Status.Offer()).To(haveTag("1.0.1"), "the image has no Findings")
+
+	for _, status := range []string{
+		external,
+		external + "candidates: [{tag: 2.0.0, verdict: Rejected}]",
+		external + "proposal: {tag: 2.0.0, verdict: Better}",
+		better + "pullRequest: {state: Open, tag: 2.0.0}",
+	} {
+		u := updateWith(status)
+		g.Expect(WithLinkedOffer(u)).To(BeIdenticalTo(u), status)
+	}
+}

@@ -118,3 +118,30 @@ func TestNoOtherCandidateIsScannedUntilTheRunningImageCanBe(t *testing.T) {
 	image.Status.Candidates[1] = WithoutVerdict(image.Status.Candidates[1])
 	g.Expect(image.scan()).To(Equal("2"), "only the scan of a candidate has failed")
 }
+
+func TestAScanIsDueOnlyIfItCanChangeTheNextStep(t *testing.T) {
+	const (
+		complete = removesOne + "removesAllFixable: true, "
+		later    = "{tag: 2.0.0, beyondScope: true}"
+	)
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) []int {
+		u.Spec.Urgency = candorv1alpha1.Urgency{Exploited: true, ExploitsHash: "all"}
+		u.Status.Scan = &candorv1alpha1.CandidateScan{InputsHash: ScanHash(u)}
+		return PlanScan(u, nil, buildTime).Due
+	}, []example{
+		{ConsistOf(1), "candidates: [{" + complete + "tag: 1.0.2}, {tag: 1.0.1}], pullRequest: {state: Open, tag: 1.0.2, others: [{version: 1.0.1}]}"},
+		{ConsistOf(1), "candidates: [{" + complete + "chart: {version: v2, images: [" + changesDB + "]}}, {chart: {version: v3, images: [" + changesWeb + "]}}]"},
+		{ConsistOf(1), "candidates: [{" + complete + "chart: {version: v2, images: [" + changesDB + "]}}, " + later + "]"},
+		{ConsistOf(1), "candidates: [{verdict: Unknown, reason: RunningScanFailed, chart: {version: v2, images: [" + changesDB + "]}}, {chart: {version: v3, images: [" + changesWeb + "]}}]"},
+		{BeEmpty(), "candidates: [{tag: 1.0.1, verdict: Better, remaining: {exploited: 1}, urgency: {exploitsHash: all}}, " + later + "]"},
+		{BeEmpty(), "candidates: [{tag: 1.0.1, verdict: Unknown, reason: RunningScanFailed}, " + later + "]"},
+		{BeEmpty(), "candidates: [{beyondScope: true, verdict: Skipped, chart: {version: v2}}]"},
+		{BeEmpty(), "candidates: [{" + complete + "tag: 1.0.1}], pullRequest: {wait: {reason: OpenLimit}}"},
+	})
+}
+
+func TestAVerdictWithoutAScanSurvivesAnOutdatedScan(t *testing.T) {
+	u := updateWith("candidates: [{" + builtLongAgo + "tag: 1.0.1, verdict: Rejected, missingPlatforms: linux/arm64}]")
+	u.Status.Candidates = append(u.Status.Candidates, Unpublished("1.0.2"))
+	NewWithT(t).Expect(PlanScan(u, nil, buildTime)).To(Equal(Plan{Candidates: u.Status.Candidates}))
+}

@@ -52,3 +52,18 @@ func TestANewExploitIsScannedBeforeAnOldOne(t *testing.T) {
 
 	NewWithT(t).Expect(b.queue.Admit(u, nil, b.now)).To(BeTrue())
 }
+
+func TestAProposalCoversANewExploitOnlyIfItsScanDoes(t *testing.T) {
+	for status, isCovered := range map[string]bool{
+		"": false,
+		"proposal: {removesAllFixable: true}, scan: {}":                 true,
+		"proposal: {removesAllFixable: true}, scan: {fixableHash: old}": false,
+	} {
+		g := NewWithT(t)
+		u := updateWith(status)
+		u.Spec.Urgency = candorv1alpha1.Urgency{Exploited: true, ExploitedDate: "2027-01-02", ExploitsHash: "new"}
+		isFirst := ProposalPriority(u, buildTime) == PriorityNewExploit
+		g.Expect(isFirst).To(Equal(isCovered), status)
+		g.Expect(AwaitsFixForNewExploit(u, buildTime)).To(Equal(!isCovered), status)
+	}
+}

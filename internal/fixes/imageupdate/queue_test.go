@@ -129,3 +129,23 @@ func TestARecheckComesFirstUnlessItsRequestExpires(t *testing.T) {
 	g.Expect(b.queue.Admit(urgent, nil, b.now.Add(requestLifetime))).To(BeFalse())
 	g.Expect(b.queue.Admit(urgent, nil, b.now.Add(requestLifetime+time.Second))).To(BeTrue())
 }
+
+func TestOnlyNamespacesThatShareResultsWaitForTheScanOfTheSameImage(t *testing.T) {
+	for clusterPolicy, isAdmitted := range map[string]bool{"": true, "platform": false} {
+		u := runningTag("1.0.0", "1.0.1")
+		u.Spec.ClusterPolicy = clusterPolicy
+		scanning := *u
+		scanning.Namespace = "other"
+		q := NewQueue(nil, buildTime)
+		NewWithT(t).Expect([]bool{q.Admit(u, []candorv1alpha1.ImageUpdate{scanning}, buildTime), q.IsEmpty()}).To(HaveEach(isAdmitted))
+	}
+}
+
+func TestANamespaceUsesItsScanOutOfTurnForItsMostUrgentImage(t *testing.T) {
+	b := newBacklog(1)
+	b.add(1, "LOW", false)
+	b.now = b.now.Add(time.Hour)
+	b.add(2, "CRITICAL", false)
+	urgent := b.add(1, "HIGH", false)
+	NewWithT(t).Expect(NewQueue(b.updates, b.now).Next(nil, b.now)[0]).To(Equal(keyOf(urgent)))
+}

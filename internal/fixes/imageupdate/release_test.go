@@ -84,3 +84,36 @@ func TestAnImageWithTwoEmptyReportsIsNamedAndDecidesNothing(t *testing.T) {
 	g.Expect(Judge(c, []Comparison{{Baseline{Report: empty}, nil}, fixed}).Reason).To(Equal(candorv1alpha1.UnknownScanFailed))
 	g.Expect(Judge(c, []Comparison{{fixed.Baseline, empty}, fixed}).Reason).To(Equal(candorv1alpha1.UnknownNotComparable))
 }
+
+func TestImagesShareAReleaseOnlyIfOneEditMovesBoth(t *testing.T) {
+	const (
+		hasWeb = "coupling: {companions: [{repository: shop/web, tag: 1.0.0}]}, "
+		origin = "origin: {kind: Application, name: a}"
+		chart  = "candidates: [{chart: {release: r, currentVersion: v1}}]"
+	)
+	for _, test := range []struct {
+		want        bool
+		web, worker string
+	}{
+		{true, hasWorker + origin, hasWeb + origin},
+		{true, hasWorker + origin, hasWeb + "origin: {message: denied}"},
+		{true, chart, chart},
+		{false, hasWorker + origin, hasWeb + "origin: {kind: Application, name: b}"},
+		{false, hasWorker, "coupling: {companions: [{repository: shop/db, tag: 1.0.0}]}"},
+		{false, "coupling: {companions: [{repository: shop/worker, tag: 0.9.0}]}", hasWeb},
+		{false, chart, "candidates: [{chart: {release: r, currentVersion: v2}}]"},
+		{false, chart, ""},
+	} {
+		worker := updateWith(test.worker)
+		worker.Spec.Image.Repository = "shop/worker"
+		NewWithT(t).Expect(SharesRelease(updateWith(test.web), worker)).To(Equal(test.want), "%+v", test)
+	}
+}
+
+func TestACandidateMustCoverTheImagesThatOfferItsVersion(t *testing.T) {
+	web := updateWith("proposal: {chart: {version: v2}}")
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) bool { return LacksImageOf(u, web) }, []example{
+		{true, "candidates: [{chart: {version: v2, images: [" + changesDB + "]}}]"},
+		{false, "candidates: [{chart: {version: v2, images: [" + changesWeb + "]}}, {chart: {version: v3}}]"},
+	})
+}

@@ -87,3 +87,11 @@ func TestACleanReportNeedsPackagesAndTheSameDataSource(t *testing.T) {
 		NewWithT(t).Expect(baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, report).Verdict).To(Equal(want), "%+v", report)
 	}
 }
+
+func TestOnlyAScannerWithFiltersIsSaidToHideAdditions(t *testing.T) {
+	g := NewWithT(t)
+	u := updateWith("")
+	g.Expect(DescribeFilters(u)).To(ContainSubstring("hide added"))
+	u.Spec.Provider = "rhacs"
+	g.Expect(DescribeFilters(u)).To(BeEmpty())
+}

@@ -50,3 +50,22 @@ func TestANamespacesOwnSettingsWin(t *testing.T) {
 		NewWithT(t).Expect(got).To(Equal(want), namespace)
 	}
 }
+
+func TestATeamsPolicyAppliesUntilItIsDeleted(t *testing.T) {
+	const (
+		fixes     = "spec: {providers: [trivy], fixes: {mode: Suggest}}, "
+		deleted   = "[{" + fixes + "metadata: {deletionTimestamp: '2027-01-01T00:00:00Z'}}]"
+		unscanned = "Namespaced: [{" + fixes + "status: {reports: [{provider: trivy, state: None}]}}], "
+	)
+	checkExamples(t, fromYAML[policy.Set], func(policies policy.Set) *Settings {
+		for i := range policies.Namespaced {
+			policies.Namespaced[i].Namespace = "a"
+		}
+		return SettingsFor(policies, "a", "system")
+	}, []example{
+		{HaveField("Namespace", "a"), unscanned},
+		{HaveField("Namespace", "a"), unscanned + "Cluster: [{" + fixes + "status: {reports: [{provider: trivy, state: Current}]}}]"},
+		{HaveField("Namespace", "system"), "Namespaced: " + deleted + ", Cluster: [{" + fixes + "}]"},
+		{BeNil(), "Cluster: " + deleted},
+	})
+}

@@ -194,9 +194,9 @@ func ExplainPartialList(running string, tags []string) string {
 // NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, or an empty
 // string. Such a number can be the version of the base image, but also that of a runtime, so the tag is not a candidate.
 func NewerVariant(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) string {
-	base, isVersioned := parseVersion(image.Tag)
+	base, _ := parseVersion(image.Tag)
 	family, components := base.splitVariant()
-	if !isVersioned || len(components) == 0 {
+	if len(components) == 0 {
 		return ""
 	}
 	candidates := sets.New(NewerTags(image, tags, scope)...)

@@ -37,3 +37,20 @@ func TestAnOpenPullRequestDoesNotKeepAnImageThatTheRegistryRefuses(t *testing.T)
 	}
 	NewWithT(t).Expect(Choose(status)).To(BeNil())
 }
+
+func TestAnUnavailableTagIsNamedOnlyBesideAnIncompleteOffer(t *testing.T) {
+	const refused = "candidates: [{reason: Unavailable, message: refused}], "
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) string { return DescribeUnavailable(&u.Status) }, []example{
+		{"refused", refused + "proposal: {}"},
+		{"", refused + "proposal: {removesAllFixable: true}"},
+		{"", refused},
+		{"", "proposal: {}"},
+	})
+}
+
+func TestOnlyAnUnavailableTagIsTriedAgain(t *testing.T) {
+	checkCandidates(t, func(c candorv1alpha1.Candidate) candorv1alpha1.Verdict { return RetryIfUnavailable(c).Verdict }, []example{
+		{"", "verdict: Unknown, reason: Unavailable"},
+		{"Better", "verdict: Better"},
+	})
+}

@@ -53,3 +53,29 @@ func TestAProposalIsAsUrgentAsTheEntriesThatItRemoves(t *testing.T) {
 	u.Status.Proposal.Urgency = candorv1alpha1.Urgency{}
 	g.Expect(UrgencyOf(u)).To(Equal(want), "as earlier versions stored it")
 }
+
+func TestAProposalThatRemovesAllFixesBecomesAsUrgentAsItsImage(t *testing.T) {
+	const low = "proposal: {removesAllFixable: true, urgency: {count: 1, severity: LOW}}, "
+	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) findings.Rank {
+		u.Spec.Urgency = candorv1alpha1.Urgency{Count: 1, Severity: "HIGH"}
+		return UrgencyOf(u).Worst.Rank
+	}, []example{
+		{findings.High, low + "scan: {}"},
+		{findings.Low, low + "scan: {fixableHash: old}"},
+		{findings.Low, low + awaitsScan + "scan: {}"},
+		{findings.Critical, "proposal: {removesAllFixable: true, urgency: {count: 1, severity: CRITICAL}}, scan: {}"},
+		{findings.Unknown, "proposal: {}"},
+	})
+}
+
+func TestAnIDIsAsUrgentAsItsWorstPackage(t *testing.T) {
+	NewWithT(t).Expect(storeUrgency(newReport("", "A/LOW/a A/HIGH/b A/LOW/c").Entries, nil)).To(Equal(candorv1alpha1.Urgency{Count: 1, Severity: "HIGH"}))
+}
+
+func TestOnlyUnsuppressedIDsPastTheirDeadlineAreOverdue(t *testing.T) {
+	f := fromYAML[candorv1alpha1.Finding](`status: {dueTime: '2026-02-01T00:00:00Z', deadlines: [{highDays: 31}]}, spec: {source: {provider: trivy}, history: {open: [
+		{ids: A, severity: HIGH, firstSeenTime: '2026-01-01T00:00:00Z'},
+		{ids: B, severity: HIGH, firstSeenTime: '2026-01-01T00:00:00Z', suppressed: true},
+		{ids: C, severity: HIGH, firstSeenTime: '2027-01-01T00:00:00Z'}]}}`)
+	NewWithT(t).Expect(OverdueKeys(&f, buildTime)).To(Equal(sets.New(history.Key("A"))))
+}

@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -233,4 +234,48 @@ func TestAReleaseGetsCreditOnlyForItsOwnImage(t *testing.T) {
 		g.Expect(isStored).To(BeTrue())
 		g.Expect([]bool{removals.Has("A"), removals.Has("B")}).To(Equal(want), own)
 	}
+}
+
+func TestOnlyAnEarlierVersionsDoubtfulGainIsScannedAgain(t *testing.T) {
+	const removes, adds = "removed: {bySeverity: {critical: 1}}, ", "added: {bySeverity: {high: 2}}, "
+	checkCandidates(t, MayBeLopsided, []example{
+		{true, removes + adds + "verdict: Better"},
+		{false, removes + adds + "verdict: Better, buildDates: {}"},
+		{false, removes + adds + "verdict: TradeOff"},
+		{false, removes + "added: {bySeverity: {high: 1}}, verdict: Better"},
+		{false, adds + "removed: {bySeverity: {high: 1}}, verdict: Better"},
+		{false, removes + "verdict: Better"},
+		{false, adds + "verdict: Better"},
+	})
+}
+
+func TestAStoredRejectionBecomesATradeOffAtThreeToOne(t *testing.T) {
+	for _, severity := range []string{"critical", "high", "medium", "low"} {
+		const counts = "verdict: Rejected, removed: {bySeverity: {%[1]s: %[2]d}}, added: {bySeverity: {%[1]s: 1}}"
+		checkCandidates(t, func(c candorv1alpha1.Candidate) candorv1alpha1.Verdict { return Reweigh(c).Verdict }, []example{
+			{"TradeOff", fmt.Sprintf(counts, severity, 3)},
+			{"Rejected", fmt.Sprintf(counts, severity, 2)},
+		})
+	}
+}
+
+func TestTheWorstImageOfAReleaseDecides(t *testing.T) {
+	g := NewWithT(t)
+	judge := func(before, after *findings.Report) candorv1alpha1.Candidate {
+		web := Comparison{Baseline{Report: reportWith("HIGH-1"), Wanted: sets.New("HIGH-1")}, reportWith("HIGH-2")}
+		return Judge(withWorker(candorv1alpha1.Candidate{Tag: "2"}, "new"), []Comparison{web, {Baseline{Report: before}, after}})
+	}
+	g.Expect(judge(reportWith(""), reportWith("CRITICAL-1")).Message).To(ContainSubstring("CRITICAL-1 (CRITICAL) in worker"))
+	g.Expect(judge(&findings.Report{IsPartial: true}, &findings.Report{}).Reason).To(Equal(candorv1alpha1.UnknownRunningScanFailed))
+}
+
+func TestRemovalsAreStoredOnlyIfTheyFit(t *testing.T) {
+	var d difference
+	for i := range maxHashes + 1 {
+		d.removed = append(d.removed, findings.Entry{ID: fmt.Sprint(i)})
+	}
+	g := NewWithT(t)
+	g.Expect(encodeRemovals(d)).To(BeEmpty())
+	d.removed = d.removed[1:]
+	g.Expect(len(encodeRemovals(d))).To(BeNumerically("~", 65536-hashLength, hashLength))
 }

@@ -183,6 +183,7 @@ func TestAnImageStoresTheGravestObjectionThatItsNamespaceMayKnow(t *testing.T) {
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db", elsewhere)}, "Rejected db 1.2.0"},
 		{better, []*update{newUpdate("shop/db", rejected, stored, unread, obsolete), newUpdate("shop/db")}, "Rejected db 1.2.0"},
 		{better, []*update{newUpdate("shop/db", rejected, stored, unread, obsolete), newUpdate("shop/db", createdNow)}, "None"},
+		{better, []*update{newUpdate("shop/db", rejected, stored, unread, obsolete), newUpdate("shop/api", createdNow)}, "Rejected db 1.2.0"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db")}, "None"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db", unscanned)}, "Rejected db 1.2.0"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("bank/db")}, "Rejected db 1.2.0"},
