@@ -49,12 +49,22 @@ func NewUpgrades(versions []Version, current, kubernetes string) Upgrades {
 	return u
 }
 
-// MayFollowApplication reports whether a chart's minor version can stand for that of its application, many of which support only one
-// step at a time. Other charts raise their minor version for each new option, so the next one often has the same images.
-func MayFollowApplication(version, appVersion string) bool {
-	chart, chartErr := semver.NewVersion(version)
-	application, err := semver.NewVersion(appVersion)
-	return chartErr != nil || err != nil || chart.Minor() == application.Minor()
+// MayFollowApplication reports whether the minor version has advanced as far as the application's between two versions of a chart, or
+// whether that is unknown. Many applications support only one step at a time. Other charts raise their minor version for each new option,
+// so the next one often has the same images.
+func MayFollowApplication(fromChart, toChart, fromApplication, toApplication string) bool {
+	chart, isChartValid := countMinorSteps(fromChart, toChart)
+	application, isApplicationValid := countMinorSteps(fromApplication, toApplication)
+	return !isChartValid || !isApplicationValid || chart == application
+}
+
+func countMinorSteps(from, to string) (steps int, isValid bool) {
+	first, firstErr := semver.NewVersion(from)
+	last, lastErr := semver.NewVersion(to)
+	if firstErr != nil || lastErr != nil {
+		return 0, false
+	}
+	return int(last.Minor()) - int(first.Minor()), true
 }
 
 // StepTo classifies a version. One that is not valid counts as a major step.
@@ -95,8 +105,8 @@ func (u Upgrades) All() []string {
 	return versions
 }
 
-// NextMinor returns the newest patch of the next minor version, or an empty string.
-func (u Upgrades) NextMinor() string {
+// newestOfNextMinor returns the newest patch of the next minor version, or an empty string.
+func (u Upgrades) newestOfNextMinor() string {
 	return u.findNewest(func(version string) bool {
 		return u.StepTo(version) == candorv1alpha1.ChartStepMinor && !u.IsDistant(version)
 	})
@@ -111,14 +121,15 @@ func (u Upgrades) findNewest(accepts func(string) bool) string {
 	return ""
 }
 
-func (u Upgrades) newestWithin(scope candorv1alpha1.UpdateScope) string {
+// NewestWithin returns an empty string if the scope has no version.
+func (u Upgrades) NewestWithin(scope candorv1alpha1.UpdateScope) string {
 	return u.findNewest(func(version string) bool { return u.Allows(scope, version) })
 }
 
 // Within returns the versions in a scope, in the order of tags: the newest patch of the running minor version, that of the next one, and
 // then the others from newest to oldest.
 func (u Upgrades) Within(scope candorv1alpha1.UpdateScope) []string {
-	first := []string{u.newestWithin(candorv1alpha1.UpdateScopePatch), u.NextMinor()}
+	first := []string{u.NewestWithin(candorv1alpha1.UpdateScopePatch), u.newestOfNextMinor()}
 	others := slices.DeleteFunc(u.All(), func(version string) bool { return slices.Contains(first, version) })
 	return slices.DeleteFunc(slices.Concat(first, others), func(version string) bool { return !u.Allows(scope, version) })
 }
@@ -126,7 +137,7 @@ func (u Upgrades) Within(scope candorv1alpha1.UpdateScope) []string {
 // NearestBeyond returns the version that the scope Minor would reach, if the given scope excludes it. Otherwise, it returns the newest patch
 // of the first minor version beyond the scope, or an empty string.
 func (u Upgrades) NearestBeyond(scope candorv1alpha1.UpdateScope) string {
-	if reach := u.newestWithin(candorv1alpha1.UpdateScopeMinor); reach != "" && !u.Allows(scope, reach) {
+	if reach := u.NewestWithin(candorv1alpha1.UpdateScopeMinor); reach != "" && !u.Allows(scope, reach) {
 		return reach
 	}
 

@@ -44,10 +44,6 @@ type usedChart struct {
 	appVersion, source string
 }
 
-func (c usedChart) mayFollowApplication() bool {
-	return charts.MayFollowApplication(c.version.Version, c.appVersion)
-}
-
 // findChart returns the zero value if the rendering has failed before it requested the chart.
 func (r *rendering) findChart(requested render.Chart) usedChart {
 	for _, used := range r.charts {

@@ -39,7 +39,10 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 		Release: s.releaseOf(source), Omitted: fault.OneLine(strings.Join(s.base.omitted, ", "), 300), Containers: s.base.containers,
 	}
 	chosen := selection{s, chart, charts.NewUpgrades(versions, chart.version.Version, s.Source.KubeVersion), result}
-	chosen.upgrades.MovesStepwise = chosen.movesStepwise(ctx)
+	chosen.upgrades.MovesStepwise, err = chosen.movesStepwise(ctx)
+	if err != nil {
+		return nil, err
+	}
 
 	if err := chosen.addWithinScope(ctx); err != nil {
 		return nil, err
@@ -56,18 +59,22 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 	return result, nil
 }
 
-// movesStepwise also looks at the next minor version, because a chart 12.0 can have the application 13.0 by chance.
-func (s *selection) movesStepwise(ctx context.Context) bool {
-	next := s.upgrades.NextMinor()
-	if !s.chart.mayFollowApplication() {
-		return false
-	}
-	if next == "" || s.chart.appVersion == "" {
-		return true
+// movesStepwise compares the deployed chart with the newest of its major version, which is usually a candidate anyway.
+func (s *selection) movesStepwise(ctx context.Context) (bool, error) {
+	newest := s.upgrades.NewestWithin(candorv1alpha1.UpdateScopeMinor)
+	if newest == "" || !s.upgrades.IsDistant(newest) || s.chart.appVersion == "" {
+		return true, nil
 	}
 
-	r, err := s.renderVersion(ctx, next)
-	return err != nil || r.findChart(s.chart.requested).mayFollowApplication() // the candidate for that version reports the error
+	r, err := s.renderVersion(ctx, newest)
+	switch {
+	case err == nil:
+		return charts.MayFollowApplication(s.chart.version.Version, newest, s.chart.appVersion, r.findChart(s.chart.requested).appVersion), nil
+	case s.Pinned != "" && s.upgrades.IsDistant(s.Pinned): // a guess could close that version's pull request
+		return false, err
+	default:
+		return true, nil
+	}
 }
 
 func (s *selection) renderVersion(ctx context.Context, version string) (*rendering, error) {
@@ -178,6 +185,7 @@ func (s *selection) addForAdvice(ctx context.Context, version string) error {
 
 	c.IsLater = true
 	switch {
+	case c.Verdict == candorv1alpha1.VerdictUnknown: // its message has the cause
 	case !s.IsExploited, Yields(c.Image, s.Image):
 		c.Changes = nil
 		c.ChangesNoImage = false

@@ -44,6 +44,7 @@ func TestTheCandidatesAreTheVersionsThatCanHelp(t *testing.T) {
 		"the same with Patch":       {frequent + " 13.0.0=3.1.0", "Patch", false, "12.1.3 Patch, 12.4.2 Minor names 3.0.2, 13.0.0 Major names 3.1.0"},
 		"one step at a time":        {stepwise, "Minor", false, "1.6.2 Minor compared, 1.8.1 SkipsMinor names 1.8.1"},
 		"the same with an exploit":  {stepwise, "Minor", true, "1.6.2 Minor compared, 1.7.1 SkipsMinor compared, 1.8.1 SkipsMinor compared"},
+		"the same with an offset":   {"3.3.0=1.13.0 3.4.0=1.14.0 3.5.0=1.15.0", "Minor", false, "3.4.0 Minor compared, 3.5.0 SkipsMinor names 1.15.0"},
 		"no usable appVersion":      {"1.0.0=old 1.1.0=old 1.2.0=new", "Minor", false, "1.1.0 Minor, 1.2.0 SkipsMinor names new"},
 		"equal numbers by chance":   {"2.0.0=3.0.1 2.1.0=3.0.1 2.2.0=3.0.2 2.3.0=3.0.2", "Minor", false, "2.1.0 Minor, 2.2.0 Minor compared, 2.3.0 Minor compared"},
 		"a later major version":     {"83.7.0=2.4.3 84.0.0=2.4.3 86.1.0=2.4.5", "Minor", false, "86.1.0 Major names 2.4.5"},

@@ -29,6 +29,9 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 	if imageupdate.IsTradeOff(c) || c.AddedSuppressed != nil { // all other hashes stay as version 0.6.0 stored them
 		values = append(values, c.Verdict, ptr.Deref(c.AddedSuppressed, candorv1alpha1.VulnerabilitySet{}).Total)
 	}
+	if major := imageupdate.NameMajorChanges(c); major != "" { // a description from before version 0.11.0 lacks that warning
+		values = append(values, major)
+	}
 	return Hash(values...)
 }
 

@@ -85,6 +85,16 @@ func TestOnlyAnExploitEarnsAScanBeyondTheScope(t *testing.T) {
 	}
 }
 
+func TestAThirdReleaseBeyondTheScopeIsOnlyNamed(t *testing.T) {
+	g := NewWithT(t)
+	u := runningTag("1.0.0", "1.1.0", "1.4.0", "2.0.0")
+	u.Spec.Urgency.Exploited = true
+	ApplyScope(u, "Patch")
+
+	g.Expect(scanReleases(u, map[string]string{"1.1.0": withBoth, "1.4.0": withBoth})).To(HaveExactElements("1.1.0", "1.4.0"))
+	g.Expect(LaterRelease(u)).To(HaveField("Tag", "2.0.0"))
+}
+
 func TestTheNextMinorVersionWinsATie(t *testing.T) {
 	for left, want := range map[[2]string]string{{"", ""}: "1.26.2", {withRoutine, withRoutine}: "1.26.2", {withRoutine, ""}: "1.29.1"} {
 		u := runningTag("1.25.2", NewerTags(candorv1alpha1.Artifact{Tag: "1.25.2"}, []string{"1.29.1", "1.26.2"}, "Minor")...)

@@ -13,6 +13,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// maxLaterScans is the maximum number of releases beyond the scope that are scanned for an exploit.
+const maxLaterScans = 2
+
 // Plan is the next step in judging an ImageUpdate's candidates.
 type Plan struct {
 	// Candidates replaces status.candidates. Outdated verdicts are removed, and needless candidates are Skipped.
@@ -91,24 +94,30 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 
 // addLaterReleases plans the releases beyond the scope. They are scanned one by one after all others, until one removes the exploits.
 func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) {
-	var unjudged []int
+	var worthScanning []int
+	place := 0
 	for i, c := range p.Candidates {
-		canBeScanned := len(Pairs(c)) > 0 && !IsFarOlder(c)
-		lacksVerdict := c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(c)
-		if isOnlyNamed(&u.Status, &c) && canBeScanned && lacksVerdict {
+		if !isOnlyNamed(&u.Status, &c) || len(Pairs(c)) == 0 || IsFarOlder(c) {
+			continue
+		}
+
+		place++
+		if c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(c) {
 			p.Candidates[i] = SkipBeyondScope(c)
-			unjudged = append(unjudged, i)
+			if place <= maxLaterScans {
+				worthScanning = append(worthScanning, i)
+			}
 		}
 	}
 
 	endsSearch := func(c candorv1alpha1.Candidate) bool {
 		return removesExploits(u, &c) || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 	}
-	if len(p.Due) > 0 || len(unjudged) == 0 || !u.Spec.Urgency.Exploited || slices.ContainsFunc(p.Candidates, endsSearch) {
+	if len(p.Due) > 0 || len(worthScanning) == 0 || !u.Spec.Urgency.Exploited || slices.ContainsFunc(p.Candidates, endsSearch) {
 		return
 	}
 
-	next := unjudged[0]
+	next := worthScanning[0]
 	p.Candidates[next] = WithoutVerdict(p.Candidates[next])
 	p.Due = []int{next}
 }

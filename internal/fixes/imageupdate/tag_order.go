@@ -99,8 +99,8 @@ func KeepEarlierChoice(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 	return slices.Concat(tags[:next], []string{tags[offered], tags[next]}, tags[offered+1:])
 }
 
-// LaterTags returns the nearest and the newest release beyond the scope. Each is the last one of its minor version, or of its major version
-// if that is another one.
+// LaterTags returns the nearest release beyond the scope, the newest one that the scope Minor would allow, and the newest of all. Each is
+// the last one of its minor version, or of its major version if that is another one.
 //
 // A tag that has turned out to be an old build stays in the result, so that the status remembers its date, but the next one joins it.
 func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha1.UpdateScope) []string {
@@ -112,8 +112,10 @@ func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha
 		return slices.Equal(a.series, b.series)
 	})
 
+	minors := slices.DeleteFunc(slices.Clone(beyond), func(tag newerTag) bool { return tag.kind == UpdateMajor })
+
 	var later []string
-	for _, order := range []iter.Seq2[int, newerTag]{slices.Backward(beyond), slices.All(beyond)} {
+	for _, order := range []iter.Seq2[int, newerTag]{slices.Backward(beyond), slices.All(minors), slices.All(beyond)} {
 		for _, tag := range order {
 			if !slices.Contains(later, tag.name) {
 				later = append(later, tag.name)

@@ -100,8 +100,14 @@ func distanceOf(u *candorv1alpha1.ImageUpdate, version string) UpdateType {
 	return UpdatePatch
 }
 
+// typeOfChange calls no change a patch whose size is unknown, because programs may merge patches.
 func typeOfChange(change candorv1alpha1.ImageChange) UpdateType {
-	return compareSeries(seriesOfImage(change.From), seriesOfImage(change.To))
+	from := seriesOfImage(change.From)
+	to := seriesOfImage(change.To)
+	if hasNoOrder := from == nil || to == nil; hasNoOrder && change.From.Tag != change.To.Tag {
+		return UpdateMinor
+	}
+	return compareSeries(from, to)
 }
 
 // compareSeries compares as many of the major and the minor version as both sides have.

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/registryserver"
 )
 
 var _ = Describe("A release beyond the scope", func() {
@@ -55,5 +56,21 @@ var _ = Describe("A release beyond the scope", func() {
 		t.finish(ctx, image, "1.2.0")
 		Expect(runPlugin(ctx, "updates", "-n", t.name, "-o", "json")).To(ContainSubstring(`"updateType": "Minor"`))
 		Expect(t.countWrites("jobs")).To(Equal(writes))
+	})
+
+	It("does not delay the proposal within the scope", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.allowScans(ctx)
+		exploitToday(ctx, "CVE-2099-7712")
+		image := t.push("1.0.0", "CVE-2099-1", "CVE-2099-7712")
+		t.push("1.0.1", "CVE-2099-7712")
+		unscannable := t.pushImage("2.0.0", registryserver.Image{IsBroken: true})
+		t.run(ctx, "web", image)
+
+		awaitSuccess(0, func(g Gomega) {
+			u, _ := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
+			g.Expect(u.Status.Proposal.Tag).To(Equal("1.0.1"))
+			g.Expect(t.jobs(ctx)).To(ContainElement(scanOf(unscannable.Digest)))
+		})
 	})
 })

@@ -21,24 +21,13 @@ import (
 // propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
 func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	u, previous := p.u, p.u.Status.Offer()
-	isAdviceHeldUp := p.result.Status == metav1.ConditionFalse && imageupdate.IsJudged(u) && hasVerdict(u, "")
-	if p.isJudged || isAdviceHeldUp { // neither the proposal nor the advice depends on that scan
-		others, err := r.listRelease(ctx, u)
-		if err != nil {
+	scansOnlyForAdvice := imageupdate.IsJudged(u) && hasVerdict(u, "")
+	if p.isJudged || scansOnlyForAdvice {
+		if err := r.chooseOffer(ctx, p); err != nil {
 			return err
 		}
-		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithProposable(u), others))
-		result, err := r.describeSearch(ctx, imageupdate.WithProposable(u))
-		if err != nil {
-			return err
-		}
-		result.Message += describeBuilds(u)
-		if isAdviceHeldUp {
-			result.Message += " Candor could not scan " + nameAdvised(u) + ". " + p.result.Message
-		}
-		result.PollAfter = p.result.PollAfter
-		p.result = result
 	}
+
 	isProven := u.Status.Offer() != nil && u.Status.Offer().RunningIn == ""
 	hasOrderedTags := !isSetByChart(u) && imageupdate.IsVersioned(u.Spec.Image.Tag)
 	if isProven || !hasOrderedTags || p.result.Status != metav1.ConditionFalse {
@@ -51,6 +40,33 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 		return err
 	}
 	p.settings.ApplyMinimumAge(&u.Status, r.Clock.Now()) // the search may know that the image is new
+	return nil
+}
+
+// chooseOffer needs verdicts on all candidates that can be proposed. It waits for no scan that only the advice needs.
+func (r *Reconciler) chooseOffer(ctx context.Context, p *progress) error {
+	u := p.u
+	others, err := r.listRelease(ctx, u)
+	if err != nil {
+		return err
+	}
+
+	u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithProposable(u), others))
+	if u.Status.Offer() == nil && p.result.Reason == candorv1alpha1.ReasonScanning {
+		return nil
+	}
+
+	result, err := r.describeSearch(ctx, imageupdate.WithProposable(u))
+	if err != nil {
+		return err
+	}
+	result.Message += describeBuilds(u)
+	if p.result.Status == metav1.ConditionFalse {
+		result.Message += " Candor could not scan " + nameAdvised(u) + ". " + p.result.Message
+	}
+
+	result.PollAfter = p.result.PollAfter
+	p.result = result
 	return nil
 }
 

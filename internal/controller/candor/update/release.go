@@ -89,8 +89,7 @@ func (r *Reconciler) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUp
 	return updates, nil
 }
 
-// listRunning returns the images that run in u's namespace. A rescan deletes their reports for a while, so the images that the
-// candidates of a release already replace count too.
+// listRunning returns the images that run in u's namespace. A rescan deletes their reports for a while, so open Findings count too.
 func (r *Reconciler) listRunning(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]candorv1alpha1.Artifact, error) {
 	reported, reportsErr := r.listImages(ctx, u)
 	updates, updatesErr := r.listInReleases(ctx, u.Namespace)
@@ -100,10 +99,8 @@ func (r *Reconciler) listRunning(ctx context.Context, u *candorv1alpha1.ImageUpd
 		images = append(images, report.image)
 	}
 	for _, other := range updates {
-		for _, c := range other.Status.Candidates {
-			for _, change := range imageupdate.Changes(other.Spec.Image, c) {
-				images = append(images, change.From)
-			}
+		if len(other.Spec.Containers) > 0 {
+			images = append(images, other.Spec.Image)
 		}
 	}
 	return images, errors.Join(reportsErr, updatesErr)

@@ -65,7 +65,8 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 		if err := addOtherTags(ctx, repository, u, &found); err != nil {
 			return err
 		}
-		return addLaterTags(ctx, repository, u, &found)
+		addLaterTags(ctx, repository, u, &found)
+		return nil
 	})
 	if err == nil {
 		err = r.addCompanions(ctx, p, &found)
@@ -253,16 +254,17 @@ func addOtherTags(ctx context.Context, repository *registry.Repository, u *cando
 	return nil
 }
 
-// addLaterTags adds the releases beyond the scope, for the advice. It omits those that the registry does not serve.
-func addLaterTags(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, found *search) error {
+// addLaterTags adds the releases beyond the scope, for the advice. A failure must not hold up the other candidates, so the tag then keeps
+// its last known digest, or is omitted.
+func addLaterTags(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, found *search) {
 	for _, tag := range found.later {
 		if len(found.candidates)+len(found.unpublished) >= imageupdate.MaxStored {
-			break
+			return
 		}
 
 		digest, err := repository.Resolve(ctx, tag)
-		if err != nil && registry.DenialOf(err).ImageStatus == 0 {
-			return err
+		if known := imageupdate.FindVersion(u, tag); err != nil && known != nil && known.Digest != imageupdate.NoDigest {
+			digest = known.Digest
 		}
 
 		isFound := slices.ContainsFunc(found.candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag || c.Digest == digest })
@@ -270,5 +272,4 @@ func addLaterTags(ctx context.Context, repository *registry.Repository, u *cando
 			found.candidates = append(found.candidates, candidateFor(u, tag, digest))
 		}
 	}
-	return nil
 }
