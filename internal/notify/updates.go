@@ -23,6 +23,8 @@ import (
 const (
 	// maxUpdates is the maximum number of image updates in one message.
 	maxUpdates = 100
+	// maxLinks is the number of pull requests that fit into a message for any chat service.
+	maxLinks = 8
 	// maxScanDelay is the maximum time for which other scans delay a message about an image update.
 	maxScanDelay = 10 * time.Minute
 )
@@ -48,7 +50,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 		x, y := a.Proposal.Removed, b.Proposal.Removed
 		return cmp.Or(cmp.Compare(y.Exploited, x.Exploited), cmp.Compare(y.Total, x.Total), cmp.Compare(a.UID, b.UID))
 	})
-	for batch := range slices.Chunk(pending, maxUpdates) {
+	for _, batch := range batchUpdates(pending) {
 		var key []string
 		for _, u := range batch {
 			key = append(key, string(u.UID), DeliveryKey(u))
@@ -57,6 +59,29 @@ func (r *recipient) addUpdates(plan *Plan) {
 		m.Updates = batch
 		plan.add(m)
 	}
+}
+
+// batchUpdates divides updates into messages. Chat only counts the end of a long list, so the fixes for new exploits come first, in short
+// messages of their own.
+func batchUpdates(updates []sinkformat.Update) [][]sinkformat.Update {
+	var links []string
+	byLink := map[string][]sinkformat.Update{}
+	for _, u := range updates {
+		if u.LinkKey != "" && byLink[u.LinkKey] == nil {
+			links = append(links, u.LinkKey)
+		}
+		byLink[u.LinkKey] = append(byLink[u.LinkKey], u)
+	}
+
+	var batches [][]sinkformat.Update
+	for chunk := range slices.Chunk(links, maxLinks) {
+		var batch []sinkformat.Update
+		for _, link := range chunk {
+			batch = append(batch, byLink[link]...)
+		}
+		batches = append(batches, batch)
+	}
+	return slices.AppendSeq(batches, slices.Chunk(byLink[""], maxUpdates))
 }
 
 // listPendingUpdates returns the updates that the sink has not received, and how long their message still waits for further ones.
