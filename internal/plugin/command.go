@@ -51,7 +51,12 @@ type options struct {
 // NewCommand returns the `kubectl candor` command. make docs turns its help into docs/reference/kubectl-plugin.md, so write the help as
 // paragraphs and Markdown lists, wrapped at 80 columns.
 func NewCommand(version string) *cobra.Command {
-	return newCommand(version, newConnection, clock.RealClock{})
+	return NewCommandWithClock(version, clock.RealClock{})
+}
+
+// NewCommandWithClock is like NewCommand for a cluster whose time is simulated.
+func NewCommandWithClock(version string, c clock.PassiveClock) *cobra.Command {
+	return newCommand(version, newConnection, c)
 }
 
 func newCommand(version string, connect connectFunc, c clock.PassiveClock) *cobra.Command {

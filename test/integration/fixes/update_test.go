@@ -241,14 +241,20 @@ func fence(ctx context.Context) {
 }
 
 func runPlugin(ctx context.Context, args ...string) string {
+	out, err := tryPlugin(ctx, args...)
+	Expect(err).NotTo(HaveOccurred())
+	return out
+}
+
+func tryPlugin(ctx context.Context, args ...string) (string, error) {
 	var out strings.Builder
-	kubeconfig, cmd := filepath.Join(GinkgoT().TempDir(), "kubeconfig"), plugin.NewCommand("test")
+	kubeconfig, cmd := filepath.Join(GinkgoT().TempDir(), "kubeconfig"), plugin.NewCommandWithClock("test", clock)
 	Expect(cluster.Kubeconfig(kubeconfig)).To(Succeed())
 	cmd.SetOut(&out)
 	cmd.SetErr(io.Discard)
 	cmd.SetArgs(append(args, "--kubeconfig="+kubeconfig))
-	Expect(cmd.ExecuteContext(ctx)).To(Succeed())
-	return out.String()
+	err := cmd.ExecuteContext(ctx)
+	return out.String(), err
 }
 
 var _ = Describe("An ImageUpdate", func() {
