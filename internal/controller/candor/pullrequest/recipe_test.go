@@ -1,0 +1,101 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/needs"
+)
+
+// runRecipe passes rows of kubectl candor updates to the script that merges fixes, and returns its output.
+func runRecipe(t *testing.T, s *gitea.Server, rows ...*triage.UpdateRow) string {
+	input, err := json.Marshal(map[string]any{"items": rows})
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+
+	for {
+		command := exec.CommandContext(t.Context(), "bash", "../../../../config/samples/merge-exploit-fixes.sh", "gitea", s.URL+"/shop/deploy")
+		command.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + s.Token}
+		command.Stdin = bytes.NewReader(input)
+		output, err := command.CombinedOutput()
+		NewWithT(t).Expect(err != nil).To(Equal(bytes.Contains(output, []byte("Did not merge"))), "%s", output)
+
+		if !bytes.Contains(output, []byte("try again later")) { // Gitea checks for conflicts in the background
+			return string(output)
+		}
+		time.Sleep(200 * time.Millisecond)
+	}
+}
+
+func TestTheRecipeMergesOnlyTheJudgedCommitAfterItsChecks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the test starts Gitea")
+	}
+	needs.Program(t, "jq")
+	needs.Program(t, "curl")
+
+	s := gitea.Start(t, "127.0.0.1:0")
+	repository := s.CreateRepository(t, "deploy", files)
+	repository.RequireCheck("ci")
+
+	f := newFixture(t)
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "git"}}
+	f.edit(secret, func() { secret.Data["token"] = []byte(s.Token) })
+	f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{s.URL} })
+	f.edit(f.policy, func() {
+		f.policy.Spec.GitOpsRepo.Provider = "gitea"
+		f.policy.Spec.GitOpsRepo.Host = s.URL
+	})
+
+	web := f.addSearched("shop", "web", urgent("1.0.5"))
+	db := f.addSearched("shop", "db", urgent("1.0.5"))
+	f.settle(0, web, db)
+
+	t.Log("refuses a missing, running or failed check that Candor has not seen")
+	f.Expect(runRecipe(t, s, triage.NewUpdateRow(web))).To(ContainSubstring("checks have not passed"))
+	for _, state := range []string{"pending", "failure"} {
+		repository.SetCheck(web.Status.PullRequest.Branch, "ci", state)
+		f.Expect(runRecipe(t, s, triage.NewUpdateRow(web))).To(ContainSubstring("checks have not passed (" + state))
+	}
+	repository.SetCheck(web.Status.PullRequest.Branch, "ci", "success")
+
+	t.Log("refuses a branch that has moved")
+	repository.SetCheck(db.Status.PullRequest.Branch, "ci", "success")
+	repository.Commit(db.Status.PullRequest.Branch, map[string]string{"db.yaml": deployment("db", "db:6.6.6")})
+	repository.SetCheck(db.Status.PullRequest.Branch, "ci", "success")
+	f.Expect(runRecipe(t, s, triage.NewUpdateRow(db))).To(ContainSubstring("head out of date"))
+
+	for name, change := range map[string]func(*triage.UpdateRow){
+		"another state":      func(r *triage.UpdateRow) { r.State = nextstep.NeedsPerson },
+		"another tool":       func(r *triage.UpdateRow) { r.IsExternal = true },
+		"another repository": func(r *triage.UpdateRow) { r.PullRequest = strings.Replace(r.PullRequest, "deploy", "deploy2", 1) },
+		"a minor update":     func(r *triage.UpdateRow) { r.UpdateType = "Minor" },
+		"a new image":        func(r *triage.UpdateRow) { r.IsNew = true },
+		"an unverified edit": func(r *triage.UpdateRow) { r.IsVerified = false },
+		"no commit":          func(r *triage.UpdateRow) { r.Commit = "" },
+		"no exploit":         func(r *triage.UpdateRow) { r.Removed = &candorv1alpha1.VulnerabilitySet{Total: 1} },
+	} {
+		row := triage.NewUpdateRow(web)
+		change(row)
+		f.Expect(runRecipe(t, s, row)).To(HavePrefix("No fix"), name)
+	}
+
+	f.Expect(runRecipe(t, s, triage.NewUpdateRow(web))).To(HavePrefix("Merged"))
+	f.Expect(repository.File("main", "web.yaml")).To(ContainSubstring("web:1.0.5"))
+	f.Expect(repository.File("main", "db.yaml")).To(Equal(files["db.yaml"]))
+}
