@@ -244,7 +244,8 @@ func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) 
 func (c chatPlanner) countShortLived(list []*candorv1alpha1.Finding, since time.Time) int {
 	workloads := sets.New[[3]string]()
 	for _, f := range list {
-		if c.wasShortLived(f) && c.isRelevant(f) && f.Status.LastChangeTime.After(since) {
+		hasJustEnded := f.Status.LastChangeTime.After(since) && !f.Spec.Tracking.End.Late
+		if hasJustEnded && c.wasShortLived(f) && c.isRelevant(f) {
 			workloads.Insert([3]string{f.Namespace, f.Spec.Source.Kind, f.Spec.Source.Name})
 		}
 	}

@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -85,7 +86,7 @@ func canFailThroughPods(reportType findings.ReportType, source candorv1alpha1.So
 	if reportType.Class != findings.ClassCheck || reportType.Scan != nil || source.ClusterScoped || source.Container != "" {
 		return false
 	}
-	return findings.CommonKind(source.Kind) == "" || source.Kind == "Rollout" || source.Kind == "DeploymentConfig"
+	return findings.CommonKind(source.Kind) == "" || slices.Contains([]string{"DeploymentConfig", "Rollout", "Service"}, source.Kind)
 }
 
 // failedBy returns spec.tracking.failedBy or its default. findings.SourceOf names the workload instead of a report about a Pod.
@@ -93,6 +94,8 @@ func failedBy(spec *candorv1alpha1.FindingSpec) candorv1alpha1.FailedBy {
 	switch {
 	case spec.Tracking.FailedBy != "":
 		return spec.Tracking.FailedBy
+	case spec.Source.Kind == "Service": // only a Knative Service has Pods of its own
+		return candorv1alpha1.FailedByResource
 	case spec.Source.RefName == spec.Source.Name:
 		return candorv1alpha1.FailedByPods
 	default:

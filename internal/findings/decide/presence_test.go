@@ -63,6 +63,7 @@ func TestFailedChecksEndWithThePodsThatFailedThem(t *testing.T) {
 	}{
 		"a deleted run":             {"TaskRun", reports{onPod}, false, "WorkloadGone"},
 		"a run that passes itself":  {"TaskRun", reports{onPod, onItself("TaskRun", "uid", "b=pass")}, false, "WorkloadGone"},
+		"a Knative Service":         {"Service", reports{onPod}, false, "WorkloadGone"},
 		"a running Pod":             {"TaskRun", reports{onPod}, true, "Stale"},
 		"a resource without Pods":   {"Route", reports{onItself("Route", "uid", "a=fail")}, false, "Stale"},
 		"a report of the same name": {"Route", reports{onItself("Route", "web", "a=fail")}, false, "Stale"},

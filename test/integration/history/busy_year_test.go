@@ -153,11 +153,27 @@ func TestChatIsNotToldThatAnUpgradeEndsAStaleRun(t *testing.T) {
 	verify.SetObserved(f, candorv1alpha1.OutcomeStale)
 	c.api.save(f, false)
 
-	c.Expect(postsDuring(2 * day)).NotTo(MatchRegexp("(?i)deleted|fixed everywhere"))
+	c.Expect(postsDuring(2 * day)).NotTo(MatchRegexp("(?i)deleted|ended|fixed everywhere"))
 	c.Expect(c.api.current(f)).To(HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeWorkloadGone))
 
 	ci.remove(current)
 	c.Expect(postsDuring(2*day)).To(MatchRegexp("(?i)deleted"), "a recent deletion is still reported")
+}
+
+func TestTheReportOfAJobThatFinishedAWeekAgoPreventsNoAllClear(t *testing.T) {
+	c := newChannel(t, 0, high)
+	c.disclose(flaw, "git", high)
+	application := c.deploy("git")
+	c.catchUp()
+
+	ci := c.addCI()
+	ci.flaws["batch"] = []string{flaw}
+	ci.finish(ci.start("Job", "migration", "batch"))
+	c.runFor(8 * day)
+
+	c.release(application, "git", 2)
+	c.runFor(time.Hour)
+	c.Expect(fmt.Sprint(c.chat.posts)).To(ContainSubstring("fixed everywhere"))
 }
 
 func TestRepeatedRunsWaitAWeekForAFailingSink(t *testing.T) {

@@ -95,7 +95,7 @@ var _ = Describe("Under load", Label("scenario"), func() {
 		}
 		Settle(ctx)
 		Expect(t.Findings(ctx)).To(HaveLen(4), "sinks may not have been notified yet")
-		ended := t.Finding(ctx, "z")().Status.LastChangeTime
+		ended := t.Finding(ctx, "z")().Spec.History.ChangeTime
 		StepClock(ctx, time.Hour)
 		Eventually(t.Finding(ctx, "z")).Should(BeNil())
 		Settle(ctx)

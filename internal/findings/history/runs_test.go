@@ -1,0 +1,62 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+func TestAHookKeepsARunInEveryMonthWithoutReachingTheLimitOfStates(t *testing.T) {
+	const oneDay = 24 * time.Hour
+	entries := []findings.Entry{{ID: "CVE-1", Rank: findings.High}}
+	deletion := Scan{Close: func(item Item) Item {
+		item.Outcome = candorv1alpha1.OutcomeWorkloadGone
+		return item
+	}}
+	run := Scan{Entries: entries, Unsuppressed: entries, Filter: policy.Filter{MinRank: findings.High}, Close: deletion.Close}
+
+	g := NewWithT(t)
+	for _, interval := range []time.Duration{6 * time.Hour, oneDay, 4 * oneDay} {
+		first := time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
+		var h *candorv1alpha1.History
+		for now := first; now.Sub(first) < 150*oneDay; now = now.Add(interval) {
+			h = Update(h, run, now).History
+			h = Update(h, deletion, now.Add(time.Minute)).History
+		}
+
+		g.Expect(TruncatedUntil(h)).To(BeZero())
+		absences := Absences(&h.Closed[0].EntryDates)
+		g.Expect(absences).To(HaveLen(maxStates))
+		for _, absence := range absences {
+			g.Expect(absence.End.Sub(absence.Start)).To(BeNumerically("<", 28*oneDay))
+			g.Expect(absence.End.Sub(first)%interval).To(BeZero(), "each absence ends with a true run")
+		}
+	}
+}
+
+func TestRunsHaveTheSameDigestIfOnlyTheirDatesDiffer(t *testing.T) {
+	type group = candorv1alpha1.EntryGroup
+	digestWith := func(suppressedBy string, change func(*group)) string {
+		closed := group{IDs: "CVE-1 CVE-2", EntryDates: candorv1alpha1.EntryDates{Severity: "HIGH", Outcome: candorv1alpha1.OutcomeWorkloadGone}}
+		change(&closed)
+		return RunDigest(&candorv1alpha1.History{Closed: []group{closed}}, suppressedBy)
+	}
+
+	g := NewWithT(t)
+	plain := digestWith("", func(*group) {})
+	g.Expect(digestWith("", func(c *group) { c.ClosedTime = metav1.Unix(1, 0) })).To(Equal(plain))
+	g.Expect(digestWith("", func(c *group) { c.IDs = "CVE-1" })).NotTo(Equal(plain))
+	g.Expect(digestWith("", func(c *group) { c.Suppressed = true })).NotTo(Equal(plain))
+	g.Expect(digestWith("", func(c *group) { c.Exploited = true })).NotTo(Equal(plain))
+	g.Expect(digestWith("accepted", func(*group) {})).NotTo(Equal(plain))
+	g.Expect(digestWith("", func(c *group) { c.Outcome = candorv1alpha1.OutcomeResolved })).To(BeEmpty())
+}
