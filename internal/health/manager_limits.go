@@ -51,7 +51,7 @@ func checkPause(c *Cluster, check *Check) {
 		value, source := readSetting("enable-"+controller+"-controller", container, settings)
 		if isEnabled, err := strconv.ParseBool(strings.TrimSpace(value)); err == nil && !isEnabled {
 			check.add(Failed, "", fmt.Sprintf("Candor is paused and updates no Findings, because %s is false. "+
-				`Remove that setting. After a restore, follow "Resume Candor" in docs/operations/backup.md instead.`, source))
+				`To enable all controllers again, follow "Resume Candor" in docs/operations/backup.md, and remove any such flag or variable.`, source))
 			return
 		}
 	}

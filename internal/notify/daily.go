@@ -110,6 +110,9 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 
 // describeDeferral returns the reason why the changes to a complete Finding wait for the daily message.
 func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
+	if f.Spec.Tracking.End.Late {
+		return "The workload stopped long ago, so its end is not announced."
+	}
 	if c.subscribesTo(candorv1alpha1.EventDigest) && c.omitsEvents() {
 		return "The next digest covers the latest change."
 	}

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -36,7 +37,7 @@ func (r *Rejections) Record(f *candorv1alpha1.Finding, err error) {
 	case err == nil, apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // a deleted namespace needs no Findings
 		r.Forget(id)
 	case apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err),
-		apierrors.IsInternalError(err): // such as an admission webhook that is down
+		apierrors.ReasonForError(err) == metav1.StatusReasonInternalError: // such as an admission webhook that is down
 		rejection := policy.Rejection{Provider: id.Provider, Finding: f.Name, Message: findings.Clean(err.Error(), 512)}
 		if f.Spec.Evidence != nil {
 			rejection.Entries = int(f.Spec.Evidence.Total)

@@ -6,6 +6,10 @@ package decide
 import (
 	"cmp"
 	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -29,6 +33,28 @@ func endWorkload(reason candorv1alpha1.EndReason, id findings.Identity) verdict 
 	return v
 }
 
+// wasOverlooked reports whether a Finding has the failed checks of a deleted run, which earlier versions left stale.
+func wasOverlooked(spec *candorv1alpha1.FindingSpec, reason candorv1alpha1.EndReason) bool {
+	return reason == candorv1alpha1.EndNoPods && spec.Observed == candorv1alpha1.OutcomeStale && spec.Source.Container == ""
+}
+
+// changeTime returns the time that the history records for a verdict. An overlooked run has ended by the time it became stale. With a later
+// time, the exports of the months in between would show it as overdue. f can be nil.
+func changeTime(f *candorv1alpha1.Finding, reason candorv1alpha1.EndReason, now time.Time) time.Time {
+	if f == nil || f.Spec.History == nil || !wasOverlooked(&f.Spec, reason) {
+		return now
+	}
+
+	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
+	if verified == nil || verified.Status != metav1.ConditionFalse {
+		return now
+	}
+	if verified.LastTransitionTime.Before(&f.Spec.History.ChangeTime) {
+		return f.Spec.History.ChangeTime.Time
+	}
+	return verified.LastTransitionTime.Time
+}
+
 // trackEnd sets next.Tracking.End. The history must already have its new value. reason is empty unless the workload has just ended, and
 // whole is the Suppression of the whole Finding, or nil.
 func trackEnd(next, previous *candorv1alpha1.FindingSpec, reason candorv1alpha1.EndReason, whole *suppression.Rule) {
@@ -42,8 +68,7 @@ func trackEnd(next, previous *candorv1alpha1.FindingSpec, reason candorv1alpha1.
 	}
 
 	end := &next.Tracking.End
-	wasOverlooked := reason == candorv1alpha1.EndNoPods && previous.Observed == candorv1alpha1.OutcomeStale
-	end.Late = end.Late || wasOverlooked || reason == candorv1alpha1.EndFinished
+	end.Late = end.Late || wasOverlooked(previous, reason) || reason == candorv1alpha1.EndFinished
 	if next.History == previous.History || !history.IsRun(next) {
 		return
 	}

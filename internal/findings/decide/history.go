@@ -5,6 +5,7 @@ package decide
 
 import (
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -51,8 +52,8 @@ func (s *step) withFinalFacts(item history.Item) history.Item {
 	return item
 }
 
-// setHistory applies scan to the history, and sets spec.history and spec.selection in next.
-func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) history.Changes {
+// setHistory applies scan to the history at a time, and sets spec.history and spec.selection in next.
+func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan, at time.Time) history.Changes {
 	isSameOutcome := s.current != nil && s.observed() == next.Spec.Observed
 	hasNothingToRecord := isSameOutcome && s.spec.History == nil && len(scan.Entries) == 0 && !scan.IsPresent
 	if next.Spec.Evidence == nil || hasNothingToRecord {
@@ -80,7 +81,7 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 		scan.Renamed = append(s.findRewrittenRules(previous), scan.Renamed...)
 		scan.Inherited = append(scan.Inherited, s.listOverlappingRules(previous)...)
 	}
-	result := history.Update(previous, scan, s.Now)
+	result := history.Update(previous, scan, at)
 	if result.History != previous || s.spec.History == nil {
 		next.Spec.History = result.History
 	}

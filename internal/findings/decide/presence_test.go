@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -85,6 +86,27 @@ func TestFailedChecksEndWithThePodsThatFailedThem(t *testing.T) {
 			NewWithT(t).Expect(c.outcome()).To(Equal(test.want))
 		})
 	}
+}
+
+func TestARunThatAnEarlierVersionLeftStaleEndsInThePast(t *testing.T) {
+	c := newKyvernoWorkload(t)
+	c.kind = "TaskRun"
+	c.state = reader.WorkloadUnknown
+	clear(c.revisions)
+	c.runPod(1, "1")
+	c.write(onRevision("Pod", "a=fail"))
+
+	staleSince := c.now.Add(grace)
+	verify.SetObserved(c.finding, candorv1alpha1.OutcomeStale)
+	c.finding.Status.Conditions = []metav1.Condition{{Type: "Verified", Status: "False", LastTransitionTime: metav1.NewTime(staleSince)}}
+	c.now = c.now.Add(90 * day)
+	clear(c.pods)
+	c.write()
+	c.advance(RolloutTime)
+
+	g := NewWithT(t)
+	g.Expect(c.states()).To(Equal("WorkloadGone a=WorkloadGone"))
+	g.Expect(c.item("a").ClosedTime.Time).To(BeTemporally("==", staleSince))
 }
 
 func (c *fakeCluster) finishPod(name string) {

@@ -64,7 +64,8 @@ func (s *step) apply(v verdict) (Result, error) {
 		if whole != nil {
 			result.checkAt(whole.Expiration)
 		}
-		result.Changes = s.setHistory(next, s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil))
+		scan := s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil)
+		result.Changes = s.setHistory(next, scan, changeTime(s.current, v.end, s.Now))
 		s.trackDigests(&next.Spec, v)
 		trackEnd(&next.Spec, s.spec, v.end, whole)
 		s.setSuppressedExploits(next, v, suppressed, whole)

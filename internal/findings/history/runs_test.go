@@ -35,7 +35,7 @@ func TestAHookKeepsARunInEveryMonthWithoutReachingTheLimitOfStates(t *testing.T)
 
 		g.Expect(TruncatedUntil(h)).To(BeZero())
 		absences := Absences(&h.Closed[0].EntryDates)
-		g.Expect(absences).To(HaveLen(maxStates))
+		g.Expect(len(absences)).To(BeElementOf(maxStates-1, maxStates), "the oldest state can have just expired")
 		for _, absence := range absences {
 			g.Expect(absence.End.Sub(absence.Start)).To(BeNumerically("<", 28*oneDay))
 			g.Expect(absence.End.Sub(first)%interval).To(BeZero(), "each absence ends with a true run")

@@ -36,8 +36,7 @@ type excess struct {
 	wait time.Duration
 }
 
-// selectExcess returns the Findings that exceed the limit, and the repeated runs that are older than repeatRetention. The runs that an
-// earlier version has ended are subject only to the limit.
+// selectExcess returns the Findings that exceed the limit, and the repeated runs that are older than repeatRetention.
 func selectExcess(list []*candorv1alpha1.Finding, limit int, repeatRetention time.Duration, now time.Time) excess {
 	byRetention := map[time.Duration][]*candorv1alpha1.Finding{}
 	for _, f := range list {
@@ -55,7 +54,7 @@ func selectExcess(list []*candorv1alpha1.Finding, limit int, repeatRetention tim
 
 		var remaining []*candorv1alpha1.Finding
 		for _, f := range closed {
-			if worths[f] == repeatedRun && f.Spec.Tracking.End.RunDigest != "" {
+			if worths[f] == repeatedRun && !staysBelowLimit(f) {
 				left := lastChange(f).Add(repeatRetention).Sub(now)
 				e.add(f, repeatedRun, left)
 				if left <= 0 {

@@ -84,6 +84,7 @@ func TestARunIsDeletedBelowTheLimitOnlyIfOthersStandForIt(t *testing.T) {
 		},
 		"Suppression": func(f *candorv1alpha1.Finding) { f.Spec.Evidence.SuppressedBy = []string{f.Spec.Source.Name} },
 		"hook":        func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 },
+		"chosen name": func(f *candorv1alpha1.Finding) { f.Spec.Source.Kind = "Job" },
 		"event":       func(f *candorv1alpha1.Finding) { f.Spec.Evidence.Events = 1 },
 		"signal":      func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = findings.ProviderWebhook },
 		"long life":   func(f *candorv1alpha1.Finding) { f.Spec.History.StartTime.Time = today.Add(-30 * day) },

@@ -5,6 +5,7 @@ package finding
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // maxRunGap is the longest time for which the remaining Findings omit repeated runs. Any longer period in which such a run took place
@@ -54,6 +56,18 @@ func runKeyOf(f *candorv1alpha1.Finding) (runKey, bool) {
 		suppressedBy: strings.Join(evidence.SuppressedBy, " "),
 		isSuppressed: meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed),
 	}, true
+}
+
+// generatedName matches a name with a number, or with the suffix that the API server generates.
+var generatedName = regexp.MustCompile(`\d|[bcdfghjklmnpqrstvwxz]{5}$`)
+
+// staysBelowLimit reports whether only the limit deletes a repeated run. Earlier versions promised to keep the runs that they ended. A
+// workload with a chosen name, such as one of a chart's hooks, can return with a fix.
+func staysBelowLimit(run *candorv1alpha1.Finding) bool {
+	source := run.Spec.Source
+	_, isBuiltIn := findings.WorkloadKinds[source.Kind]
+	mayReturn := isBuiltIn && source.Kind != reader.PodKind && !generatedName.MatchString(source.Name)
+	return mayReturn || run.Spec.Tracking.End.RunDigest == ""
 }
 
 // findRepeats returns the runs that the record does not need. Of equal runs, it needs the first, the last, from which the next run inherits
