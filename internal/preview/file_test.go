@@ -67,7 +67,8 @@ func TestAnUnusableFileIsAnErrorWithItsCause(t *testing.T) {
 		{`{"kind": "VulnerabilityReport"}`, "metadata.namespace"},
 		{asJSON(newReport("web", "1.0", "not an entry")), "no report is usable"},
 		{`{"report": {"vulnerabilities": [` + strings.Repeat("0,", 4*maxValues), "500,000 values"},
-		{strings.Repeat("x", maxResourceBytes+1<<20), "larger than"},
+		{`["` + strings.Repeat("x", maxResourceBytes+1<<20), "larger than"},
+		{strings.Repeat("x", maxResourceBytes+1<<20), "in YAML is limited"},
 	} {
 		NewWithT(t).Expect(planFile(t, c.content, Catalog{})).Error().To(MatchError(ContainSubstring(c.cause)))
 	}

@@ -46,6 +46,8 @@ func (s *resourceStream) readYAML(text *bufio.Reader) error {
 		switch {
 		case errors.Is(err, io.EOF) && line == "":
 			return document.finish()
+		case errors.Is(err, errTooLarge):
+			return errYAMLTooLarge
 		case err != nil && !errors.Is(err, io.EOF):
 			return err
 		}
