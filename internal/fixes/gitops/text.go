@@ -101,6 +101,7 @@ func Body(d Description) string {
 	}
 
 	d.writeWarnings(&b)
+	writeLaterRelease(&b, d.Update)
 	d.writeVulnerabilities(&b)
 	d.writeExplanation(&b)
 	d.writeFooter(&b)

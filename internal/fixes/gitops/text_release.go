@@ -48,3 +48,11 @@ func writeLargeSteps(b *strings.Builder, u *candorv1alpha1.ImageUpdate) {
 			strings.Join(skips, ", and of "))
 	}
 }
+
+// writeLaterRelease claims no verdict, because that release's scan can end after the description was written.
+func writeLaterRelease(b *strings.Builder, u *candorv1alpha1.ImageUpdate) {
+	if later := imageupdate.LaterRelease(u); later != nil {
+		fmt.Fprintf(b, "\nThis update leaves vulnerabilities that have a fix. The later release %s may remove them, and `kubectl candor updates` has that step.\n",
+			code(later.Version()))
+	}
+}

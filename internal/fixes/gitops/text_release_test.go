@@ -20,6 +20,9 @@ func TestADescriptionStatesTheSizeAndTheSourceOfAnUpdate(t *testing.T) {
 	offer.Source = "https://example.com/a>@team"
 	g.Expect(Body(d)).To(And(ContainSubstring("Update type: patch"), Not(MatchRegexp("Source|skips|major|old tag"))))
 
+	d.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "3.0.0", BeyondScope: true}}
+	g.Expect(Body(d)).To(ContainSubstring("later release `3.0.0`"))
+
 	offer.Tag = "1.4.0"
 	offer.Source = "https://github.com/shop/web"
 	d.Edit.Siblings = []manifest.Image{{Repository: "shop/worker", Tag: "1.0.0"}}

@@ -95,7 +95,12 @@ func DescribeLaterRelease(u *candorv1alpha1.ImageUpdate) string {
 	if c == nil {
 		return ""
 	}
-	return fmt.Sprintf("Also consider %s. %s", describeRelease(c), explainLimit(u, c))
+
+	step := "Also consider"
+	if removedBy(c).Exploited > 0 {
+		step = chooseVerb(c, "Plan the upgrade to", "Decide whether to upgrade to")
+	}
+	return fmt.Sprintf("%s %s. %s", step, describeRelease(c), explainLimit(u, c))
 }
 
 // describeRelease returns a phrase such as "the tag 1.26.2, which Candor has not scanned".
@@ -128,7 +133,7 @@ func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) st
 	case IsOtherMajor(u, c.Version()):
 		return "Read its release notes first, because it is a major update, which Candor never proposes."
 	case !isWithin(u, c, candorv1alpha1.UpdateScopeMinor):
-		return "Candor does not propose it, because this chart may support only one minor version at a time."
+		return "Install each minor version in between first, because this chart may support no larger step."
 	case NeedsNewCRDs(u, c.Tag):
 		return "Update the whole installation, because a minor version of a controller can need new CRDs."
 	case u.Spec.ClusterPolicy != "":

@@ -103,6 +103,18 @@ func TestTheNextMinorVersionWinsATie(t *testing.T) {
 	}
 }
 
+func TestTheNearerOfTwoLaterMinorVersionsWinsATieUnlessTheOtherIsOnOffer(t *testing.T) {
+	g := NewWithT(t)
+	u := runningTag("1.25.2", "1.26.2", "1.29.1", "1.28.1")
+	for range 2 {
+		scanReleases(u, map[string]string{"1.26.2": withBoth})
+		g.Expect(u.Status.Proposal).To(HaveField("Tag", "1.28.1"))
+	}
+
+	u.Status.Proposal = &u.Status.Candidates[1]
+	g.Expect(ChooseFor(u, nil)).To(HaveField("Tag", "1.29.1"))
+}
+
 func TestAnOpenPullRequestDoesNotHideTheNewestRelease(t *testing.T) {
 	u := runningTag("1.0.0", "1.0.1", "1.0.2", "1.1.0", "1.4.0", "1.3.0")
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: "1.0.1"}

@@ -15,7 +15,15 @@ import (
 // ChooseFor returns u's offer. others holds the other ImageUpdates of the release, which share their pull request with u. The
 // result is nil if the best version for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
-	best := Choose(&withSharedPullRequest(u, others).Status)
+	status := withSharedPullRequest(u, others).Status
+	best := Choose(&status)
+
+	// The newest minor version is scanned before the nearer ones, but must not win a tie. An announced offer stays.
+	if best != nil && best.Chart == nil && distanceOf(u, best.Tag) == UpdateMinor && !IsSame(best, u.Status.Offer()) {
+		status.Candidates = sortNearestMinorFirst(u)
+		best = Choose(&status)
+	}
+
 	if best == nil || !replacesImage(best, u.Spec.Image) {
 		return nil
 	}

@@ -6,6 +6,7 @@ package imageupdate
 import (
 	"cmp"
 	"iter"
+	"math"
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -75,6 +76,18 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 		}
 	}
 	return MoveToFront(MoveToFront(names, nextMinor.name), patch.name)
+}
+
+// sortNearestMinorFirst returns u's candidates for other minor versions in ascending order, followed by the rest.
+func sortNearestMinorFirst(u *candorv1alpha1.ImageUpdate) []candorv1alpha1.Candidate {
+	minorOf := func(c candorv1alpha1.Candidate) int {
+		if distanceOf(u, c.Tag) != UpdateMinor {
+			return math.MaxInt
+		}
+		v, _ := parseVersion(c.Tag)
+		return v.numbers[1]
+	}
+	return slices.SortedStableFunc(slices.Values(u.Status.Candidates), func(a, b candorv1alpha1.Candidate) int { return cmp.Compare(minorOf(a), minorOf(b)) })
 }
 
 // MoveToFront returns versions with the given one first, if it is among them.
