@@ -27,7 +27,7 @@ type Target struct {
 	branch string
 	// URL is set if the branch comes from an origin. It is the origin's repository.
 	URL string
-	// downstream has the links of an origin that deploys an artifact or another branch, which may be built from this one.
+	// downstream has the links of an origin that deploys an artifact, another repository or another branch, which may be built from this one.
 	downstream []render.Resource
 	// Refusal, if set, forbids a new pull request. The other fields then only serve the pull request that is open.
 	Refusal *fault.Fault
@@ -134,23 +134,26 @@ func (s *Session) namedTarget(d deployers.Deployment) Target {
 	isInRepository := gitops.IsRepository(repo, o.Git.Repository)
 	mayDeployBase := isInRepository && cmp.Or(o.Git.Branch, t.branch) == t.branch
 	if o.Problem == nil {
-		if !isInRepository {
-			return t
+		if isInRepository {
+			t.Deployment = d
 		}
 
-		t.Deployment = d
-		if !mayDeployBase && len(repo.Paths) > 0 {
+		namesSourceFiles := !mayDeployBase && len(repo.Paths) > 0
+		if !isInRepository || namesSourceFiles {
 			t.downstream = o.SourceFor(s.Update.Spec.Image.Tag, s.Update.Spec.Image.Digest).Chain
 		}
 		return t
 	}
 
-	reliesOnOrigin := s.Record.IsOpen() && s.Record.OriginHash != t.Hash()
+	if o.Problem.IsArtifact {
+		t.downstream = o.Source.Chain
+	}
+
+	wasSearched := s.Record.OriginHash == t.Hash() || s.Record.OriginHash == gitops.Hash(t.Deployment)
+	reliesOnOrigin := s.Record.IsOpen() && !wasSearched
 	namesValue := repo.Path != "" && repo.YAMLPath != ""
 	isRefused := false
 	switch reason := o.Problem.Reason; {
-	case o.Problem.IsArtifact:
-		t.downstream = o.Source.Chain
 	case o.Problem.IsDenied:
 		isRefused = reliesOnOrigin // a search without the origin could close the pull request
 	case reason == candorv1alpha1.ReasonPromotionRequired:

@@ -4,6 +4,7 @@
 package gitaccess
 
 import (
+	"cmp"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -20,13 +21,14 @@ func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
 	pinned := &origin.Problem{Reason: candorv1alpha1.ReasonSourcePinned}
 
 	for name, c := range map[string]struct {
-		branch, yamlPath        string
-		problem                 *origin.Problem
-		isRefused, isDownstream bool
+		repository, branch, yamlPath string
+		problem                      *origin.Problem
+		isRefused, isDownstream      bool
 	}{
 		"the base branch":                 {branch: "main"},
 		"another branch":                  {branch: "rendered", isDownstream: true},
 		"an artifact":                     {problem: &origin.Problem{IsArtifact: true}, isDownstream: true},
+		"another repository":              {repository: "shop/rendered", isDownstream: true},
 		"a commit":                        {problem: pinned, isRefused: true},
 		"a commit and a named value":      {problem: pinned, yamlPath: "tag"},
 		"Kargo":                           {problem: kargo, branch: "stage/prod", isRefused: true},
@@ -37,13 +39,28 @@ func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
 		s := Session{Client: &Client{}, Request: Request{Update: &candorv1alpha1.ImageUpdate{}, Settings: &imageupdate.Settings{GitOpsRepo: repo}}}
 
 		target := s.namedTarget(deployers.Deployment{Origin: &origin.Origin{
-			Git:     origin.Git{Repository: origin.Repository{Host: "github.com", Path: "shop/deploy"}, Branch: c.branch},
+			Git:     origin.Git{Repository: origin.Repository{Host: "github.com", Path: cmp.Or(c.repository, "shop/deploy")}, Branch: c.branch},
 			Source:  render.Source{Chain: []render.Resource{{"kind": "Application"}}},
 			Problem: c.problem,
 		}})
 
 		NewWithT(t).Expect(target.Refusal != nil).To(Equal(c.isRefused), name)
 		NewWithT(t).Expect(target.downstream != nil).To(Equal(c.isDownstream), name)
+	}
+}
+
+func TestAMissingPermissionHoldsOnlyAPullRequestThatReliesOnTheGenerator(t *testing.T) {
+	s := Session{Client: &Client{}, Request: Request{
+		Update: &candorv1alpha1.ImageUpdate{}, Settings: &imageupdate.Settings{GitOpsRepo: &candorv1alpha1.GitOpsRepo{}},
+	}}
+	denied := deployers.Deployment{Origin: &origin.Origin{
+		Source:  render.Source{Chain: []render.Resource{{"kind": "Kustomization"}}},
+		Problem: &origin.Problem{IsArtifact: true, IsDenied: true},
+	}}
+
+	for hash, isRefused := range map[string]bool{Target{}.Hash(): false, s.namedTarget(denied).Hash(): false, "traced": true} {
+		s.Record = candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Number: 1, OriginHash: hash}
+		NewWithT(t).Expect(s.namedTarget(denied).Refusal != nil).To(Equal(isRefused), hash)
 	}
 }
 

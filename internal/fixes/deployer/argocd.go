@@ -48,8 +48,9 @@ type ApplicationStatus struct {
 			Resources []Member
 		}
 	}
-	// SourceType is the tool that renders the only source: Helm, Kustomize, Directory or Plugin.
+	// SourceType is the tool that renders the only source: Helm, Kustomize, Directory or Plugin. SourceTypes is for several sources.
 	SourceType     string
+	SourceTypes    []string
 	SourceHydrator struct {
 		CurrentOperation        struct{ Phase string }
 		LastSuccessfulOperation struct{ SourceHydrator SourceHydrator }
@@ -97,6 +98,15 @@ func (a Application) Watches(file string) bool {
 		}
 	}
 	return len(items) == 0
+}
+
+// HasDiscoveredPlugin reports whether Argo CD renders the source with an index in AllSources with a plugin that the spec does not name.
+func (a Application) HasDiscoveredPlugin(index int) bool {
+	tools := a.Status.SourceTypes
+	if len(a.Spec.Sources) == 0 {
+		tools = []string{a.Status.SourceType}
+	}
+	return index < len(tools) && tools[index] == "Plugin" && a.Spec.AllSources()[index].Plugin == nil
 }
 
 // DeploysArtifact reports whether the only source is an OCI artifact with manifests. In the spec, such a source looks like a chart.
@@ -287,8 +297,10 @@ type PluginInput struct {
 	Map         map[string]string
 }
 
-// Text returns the name and all values, which can be secret.
-func (i PluginInput) Text() string { return fmt.Sprintln(i.Name, i.Value, i.String, i.Array, i.Map) }
+// Text returns the input in the form "name= values". The values can be secret.
+func (i PluginInput) Text() string {
+	return fmt.Sprintln(i.Name+"=", i.Value, i.String, i.Array, i.Map)
+}
 
 // ApplicationSet is an Argo CD ApplicationSet.
 type ApplicationSet struct {

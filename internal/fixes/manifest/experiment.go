@@ -190,8 +190,8 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 		result.IsVerified = result.IsVerified && r.isProof()
 		result.ChangesTemplate = result.ChangesTemplate || changesTemplate(r, edited[i])
 		if input := findOutranking(r, edited[i]); input != "" {
-			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. "+
-				"Set the version in a value of higher precedence, or change it to %s yourself.", enumerate(places), input, after.Version())
+			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. %s",
+				enumerate(places), input, adviseOutranked(r, after))
 		}
 		if link := findDownstreamOverride(r.source, before); link != nil {
 			return Result{}, refuse(NotEditable, "%s has the running version in its spec, which can override %s. Change the version to %s in that spec.",
@@ -215,6 +215,13 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 	places = slices.Concat(slices.DeleteFunc(slices.Clone(places), Place.isDigest), slices.DeleteFunc(places, func(p Place) bool { return !p.isDigest() }))
 	result.Places, result.Edits = places, newEdits(places)
 	return result, checkObstacles(places, after.Version())
+}
+
+func adviseOutranked(r root, after Image) string {
+	if r.LacksPlugin { // no value has a higher precedence than a plugin
+		return "Change the version to " + after.Version() + " yourself, in the variable or file from which the plugin takes it."
+	}
+	return "Set the version in a value of higher precedence, or change it to " + after.Version() + " yourself."
 }
 
 // checkDeployed refuses a place whose change Flux or Argo CD would not notice.
@@ -241,6 +248,10 @@ func isInAny(file string, paths []string) bool {
 	return slices.ContainsFunc(paths, func(name string) bool { return name == "." || name == file || strings.HasPrefix(file, name+"/") })
 }
 
+func lacksPlugin(roots []root) bool {
+	return slices.ContainsFunc(roots, func(r root) bool { return r.LacksPlugin })
+}
+
 func listOmitted(roots []root) []string {
 	var omitted []string
 	for _, r := range roots {
@@ -251,6 +262,11 @@ func listOmitted(roots []root) []string {
 
 // refuseOtherResult explains why the roots do not yield what is running.
 func refuseOtherResult(roots []root, got, remedy string) error {
+	if lacksPlugin(roots) {
+		return refuse(NotFound, "Without its plugin, %s yields %s. If the plugin sets the image, set gitOpsRepo.path and yamlPath in a SignalPolicy, "+
+			"or change the image yourself.", enumerate(roots), got)
+	}
+
 	omitted := listOmitted(roots)
 	if len(omitted) == 0 {
 		return refuse(NotFound, "%s yields %s. %s", enumerate(roots), got, remedy)

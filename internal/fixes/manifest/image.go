@@ -30,7 +30,7 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 	roots, err := e.findRoots(ctx, q, false)
 	namesValue := q.File != "" && q.YAMLPath != ""
 	// The user knows which value a plugin reads, whereas a rendering without the plugin can only suggest one.
-	prefersNamedValue := namesValue && slices.ContainsFunc(roots, func(r root) bool { return r.LacksPlugin })
+	prefersNamedValue := namesValue && lacksPlugin(roots)
 	if err == nil && !prefersNamedValue {
 		return conclude(e.proposeImage(ctx, roots, q))
 	}

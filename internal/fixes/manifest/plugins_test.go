@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 const (
@@ -72,8 +73,13 @@ func TestAnEditBesideAPluginIsNotVerified(t *testing.T) {
 	}
 }
 
+func TestAnEditBesideADiscoveredPluginIsNotVerified(t *testing.T) {
+	q := from(strings.Replace(application("source: {path: web}"), "name: web", "name: web, annotations: {"+render.PluginAnnotation(0)+": 'true'}", 1))
+	NewWithT(t).Expect(propose(t, localChart("OLD"), q)).To(And(HaveField("Edits", HaveLen(1)), HaveField("IsVerified", false)))
+}
+
 func TestAPluginPreventsAnEditIfItCanSetTheImage(t *testing.T) {
-	chart := localChart("OLD", "large.yaml", "replicas: 9", "pinned.yaml", "tag: ENC")
+	chart := localChart("OLD", "large.yaml", "image:\n  pullPolicy: Always", "pinned.yaml", "tag: ENC")
 	env := func(name, value string) manifest.Query {
 		return withPlugin("name: vault, env: [{name: " + name + ", value: '" + value + "'}]")
 	}
@@ -81,11 +87,11 @@ func TestAPluginPreventsAnEditIfItCanSetTheImage(t *testing.T) {
 	named.File, named.YAMLPath = "web/values-prod.yaml", "tag"
 
 	runSafetyCases(t, map[string]safetyCase{
-		"a variable for the vault":   {chart, env("AVP_SECRET", "staging"), ""},
+		"a variable for the vault":   {chart, env("AVP_SECRET", "image-pull-staging"), ""},
 		"values without the image":   {chart, env("ARGS", "-f values.yaml -f ../large.yaml"), ""},
 		"values with a hidden tag":   {chart, env("ARGS", "-f ../pinned.yaml"), "ARGS in the plugin"},
 		"values at a URL":            {chart, env("ARGS", "-f https://files.invalid/a.yaml"), "ARGS in the plugin"},
-		"a variable with the tag":    {chart, env("RELEASE", "OLD"), "RELEASE in the plugin"},
+		"a variable with the tag":    {chart, env("RELEASE", "OLD"), "from which the plugin takes it"},
 		"a tag from the vault":       {chart, env("WEB_TAG", "<path:a#b>"), "WEB_TAG in the plugin"},
 		"a string parameter":         {chart, withPlugin("parameters: [{name: set, string: OLD}]"), "set in the plugin"},
 		"an array parameter":         {chart, withPlugin("parameters: [{name: set, array: [a=OLD]}]"), "set in the plugin"},
@@ -93,7 +99,7 @@ func TestAPluginPreventsAnEditIfItCanSetTheImage(t *testing.T) {
 		"an unknown field":           {chart, withPlugin("script: a"), "spec.source.plugin.script"},
 		"values that it can choose":  {localChart("OLD", "web/env/prod.yaml", "tag: OLD"), env("STAGE", "prod"), "use of web/env/prod.yaml"},
 		"a value that a user names":  {localChart("0.1", "web/values-prod.yaml", "tag: OLD"), named, ""},
-		"a placeholder in the image": {files{"web/a.yaml": web("nginx:<tag>")}, withPlugin(""), "without the plugin of Application web"},
+		"a placeholder in the image": {files{"web/a.yaml": web("nginx:<tag>")}, withPlugin(""), "Without its plugin"},
 		"files in its own language":  {files{"web/a.yaml": "a: {{ b }"}, withPlugin(""), "cannot be rendered without its plugin"},
 	})
 

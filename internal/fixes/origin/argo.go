@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // pinnedRevision matches a commit, a reference that is not a branch, or a range of versions. A plain tag looks like a branch.
@@ -178,8 +179,10 @@ func (f Finder) followApplication(ctx context.Context, application, member *unst
 	switch {
 	case err != nil && problem == nil:
 		return nil, err
-	case parent != nil:
+	case parent != nil && problem == nil:
 		found.addApplier(parent, applied)
+	case parent != nil && problem.Reason == candorv1alpha1.ReasonPromotionRequired && parent.Git.isOnBranchOf(found.Git):
+		return found, problem
 	case hasGit:
 	case problem != nil && problem.Reason != candorv1alpha1.ReasonOriginNotConfirmed:
 		return found, problem
@@ -202,7 +205,7 @@ func (f Finder) getDeclaring(ctx context.Context, application *unstructured.Unst
 	return nil, nil
 }
 
-// findApplier returns the Application or Kustomization that applies a resource from a branch, or nil.
+// findApplier returns the Application or Kustomization that applies a resource from Git, or nil. With an error, it cannot be edited.
 func (f Finder) findApplier(ctx context.Context, resource *unstructured.Unstructured) (*Origin, error) {
 	application, err := f.getTracking(ctx, resource)
 	var parent *Origin
@@ -213,10 +216,10 @@ func (f Finder) findApplier(ctx context.Context, resource *unstructured.Unstruct
 	case err == nil:
 		parent, _, err = f.readKustomization(ctx, resource)
 	}
-	if err != nil || parent == nil || parent.Git == (Git{}) {
+	if parent == nil || parent.Git == (Git{}) {
 		return nil, err
 	}
-	return parent, nil
+	return parent, err
 }
 
 // addApplier adds the parent that applies an Application or its ApplicationSet, unless the Application deploys another branch.
@@ -285,6 +288,11 @@ func readSources(resource *unstructured.Unstructured) (*Origin, error) {
 		return o, untraced("The source of %s is an OCI artifact instead of a Git repository.", o.Ref)
 	}
 	sources := application.Spec.AllSources()
+	for i := range sources {
+		if application.HasDiscoveredPlugin(i) {
+			o.annotate(render.PluginAnnotation(i), "true")
+		}
+	}
 	if i := slices.IndexFunc(sources, deployer.ApplicationSource.IsChart); i >= 0 {
 		o.Release = readRelease(o.Ref, application, i)
 	}

@@ -32,7 +32,9 @@ func (f Finder) traceArtifact(ctx context.Context, o *Origin, artifact Ref, dire
 	resource, err := f.getGenerator(ctx, artifact)
 	switch {
 	case AsProblem(err) != nil:
-		return refuse("its ClusterRole lacks the permission to get ExternalArtifacts or ArtifactGenerators")
+		problem := AsProblem(err)
+		problem.IsArtifact = true
+		return Git{}, problem
 	case err != nil:
 		return Git{}, err
 	case resource == nil:
@@ -56,8 +58,7 @@ func (f Finder) traceArtifact(ctx context.Context, o *Origin, artifact Ref, dire
 	if generator.IsSuspended() {
 		o.stages = slices.Insert(o.stages, 0, stage{Ref: ref, cause: candorv1alpha1.ObstacleSuspended})
 	}
-	link := unstructured.Unstructured{Object: o.Source.Chain[0]}
-	link.SetAnnotations(map[string]string{render.AnnotationDirectory: original})
+	o.annotate(render.AnnotationDirectory, original)
 
 	git, err := f.readGitRepository(ctx, o, Ref{source.Kind, source.Namespace, source.Name})
 	git.Path = cleanPath(original)

@@ -57,8 +57,7 @@ func TestAGeneratedArtifactLeadsToItsDirectoryInGit(t *testing.T) {
 }
 
 func TestAnArtifactThatDoesNotLeadToGitIsRefusedWithTheCause(t *testing.T) {
-	denied, absent := generating(), generating()
-	denied[generator] = forbidden
+	absent := generating()
 	delete(absent, artifact)
 
 	for _, c := range []struct {
@@ -79,11 +78,20 @@ func TestAnArtifactThatDoesNotLeadToGitIsRefusedWithTheCause(t *testing.T) {
 		{generatingWith("namespace: flux", "namespace: other"), "does not list the artifact"},
 		{generating().with(artifact, "ArtifactGenerator", "Builder"), "no ArtifactGenerator"},
 		{absent, "no ArtifactGenerator"},
-		{denied, "permission"},
 	} {
 		g, found := NewWithT(t), c.find(t, helmMetadata)
 		g.Expect(found.Problem).To(And(HaveField("Message", ContainSubstring(c.cause)), HaveField("IsArtifact", true), HaveField("IsDenied", false)))
 		g.Expect(found.Release.Chart.Name).To(Equal("nginx"))
+	}
+}
+
+func TestAnArtifactThatIsNotReadIsStillAnArtifact(t *testing.T) {
+	denied := generating()
+	denied[generator] = forbidden
+	chart := newFlux().with("HelmRelease flux/web", "HelmRepository", "Bucket")
+
+	for _, c := range []cluster{denied, chart} {
+		NewWithT(t).Expect(c.find(t, helmMetadata)).To(And(HaveField("Problem.IsArtifact", true), HaveField("Release.Chart.Name", "nginx")))
 	}
 }
 

@@ -267,7 +267,9 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 		return &git, err
 	}
 	if ref.Kind != deployer.KindHelmRepository && ref.Kind != deployer.KindOCIRepository {
-		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from %s. Change the image yourself.", o.Ref, ref)
+		problem := problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from %s. Change the image yourself.", o.Ref, ref)
+		problem.IsArtifact = true
+		return nil, problem
 	}
 	resource, err := f.getSource(ctx, o.Ref, ref)
 	if err != nil {

@@ -287,6 +287,11 @@ func declared(o *unstructured.Unstructured) render.Resource {
 	return render.Resource{"apiVersion": o.GetAPIVersion(), "kind": o.GetKind(), "metadata": metadata, "spec": o.Object["spec"]}
 }
 
+// annotate passes a fact that the spec lacks to the renderer. The origin must not have a parent yet.
+func (o *Origin) annotate(key, value string) {
+	_ = unstructured.SetNestedField(o.Source.Chain[0], value, "metadata", "annotations", key) // declared has created the metadata
+}
+
 // appliedBy puts the resource that applies o from Git at the start of the chain.
 func (o *Origin) appliedBy(parent *Origin) {
 	o.Source.Chain = append(parent.Source.Chain, o.Source.Chain...)

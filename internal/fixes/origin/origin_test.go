@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 )
 
@@ -166,6 +167,29 @@ func TestWhatKargoManagesNeedsAPromotion(t *testing.T) {
 		"the parent": newArgo().with(rootApplication, "spec:", "metadata: {"+staged+"}, spec:"),
 	} {
 		NewWithT(t).Expect(c.find(t, tracked).Problem).To(And(HaveField("Reason", "PromotionRequired"), MatchError(ContainSubstring("shop:prod"))), name)
+	}
+}
+
+func TestKargoAlsoManagesAChildOnTheBranchOfItsStage(t *testing.T) {
+	find := func(branch string) *origin.Origin {
+		c := newArgo().with(rootApplication, "spec:", "metadata: {annotations: {kargo.akuity.io/authorized-stage: 'shop:prod'}}, spec:")
+		c.with(rootApplication, "HEAD", "stage/prod")
+		return c.with(webApplication, chartSource, "repoURL: 'https://example.com/shop/deploy', targetRevision: "+branch).find(t, tracked)
+	}
+
+	g := NewWithT(t)
+	g.Expect(find("stage/prod").Problem).To(HaveField("Reason", "PromotionRequired"))
+	g.Expect(find("main").Problem).NotTo(HaveOccurred())
+}
+
+func TestTheRendererLearnsOfADiscoveredPlugin(t *testing.T) {
+	several := newArgo().with(webApplication, "source:", "sources: [{"+chartSource+"}, {"+chartSource+"}], source:")
+	for index, c := range []cluster{
+		newArgo().with(webApplication, "sync:", "sourceType: Plugin, sync:"),
+		several.with(webApplication, "sync:", "sourceTypes: [Helm, Plugin], sync:"),
+	} {
+		link := c.find(t, tracked).Source.Chain[1]
+		NewWithT(t).Expect(link["metadata"]).To(HaveKeyWithValue("annotations", map[string]any{render.PluginAnnotation(index): "true"}))
 	}
 }
 

@@ -24,6 +24,9 @@ const KindValues = "HelmValues"
 // AnnotationDirectory is set on a Kustomization in a Chain whose spec.path is in an artifact. It has the same directory's path in the Tree.
 const AnnotationDirectory = "render.candor.dev/directory"
 
+// PluginAnnotation returns the annotation that an Application in a Chain has if Argo CD has discovered a plugin for the source with an index.
+func PluginAnnotation(index int) string { return fmt.Sprint("render.candor.dev/plugin-", index) }
+
 // Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
 type Resource = map[string]any
 

@@ -68,7 +68,11 @@ func (j *job) renderApplication(r, live resource) ([]resource, error) {
 	}
 	firstFile := len(j.readFiles)
 	var all []resource
-	for _, source := range spec.AllSources() {
+	for i, source := range spec.AllSources() {
+		if source.Plugin == nil && live.annotation(render.PluginAnnotation(i)) != "" {
+			source.Plugin = &deployer.Plugin{}
+		}
+
 		var found []resource
 		switch {
 		case source.IsChart():

@@ -14,8 +14,8 @@ import (
 )
 
 var (
-	// imageWord matches IMAGE_TAG and image.digest, but neither imagePullSecrets nor staging.
-	imageWord = regexp.MustCompile(`(?i)(image|tag|digest)s?([^a-z]|$)`)
+	// imageAssignment matches "WEB_TAG=<placeholder>" and "digest: ENC[...]", but not "image: {pullPolicy: Always}".
+	imageAssignment = regexp.MustCompile(`(?i)(image|tag|digest)s?"?[:=] *[^\s{#]`)
 	// valuesFile matches the name of a file, as in the argument "-f ../prod.yaml".
 	valuesFile = regexp.MustCompile(`[\w./${}*-]+\.(ya?ml|json)\b`)
 	// chartParts lists the entries of a chart that Helm uses without an argument, or that serve only the chart's tests.
@@ -25,7 +25,7 @@ var (
 // renderWithoutPlugin renders a source as if it had no plugin. Most plugins run Kustomize or Helm, and then fill in passwords.
 func (j *job) renderWithoutPlugin(a application, source deployer.ApplicationSource) ([]resource, error) {
 	needsPlugin := refuse(render.Plugin, "Application %s cannot be rendered without its plugin, which Candor does not run. "+
-		"Set gitOpsRepo.path and yamlPath, or change the image yourself.", a.name())
+		"Set gitOpsRepo.path and yamlPath in a SignalPolicy, or change the image yourself.", a.name())
 	if j.isStepOptional { // the cluster has the plugin's real result, whereas Git has placeholders
 		return nil, needsPlugin
 	}
@@ -68,7 +68,7 @@ func (j *job) canSetImage(directory, input string) bool {
 		}
 		texts = append(texts, string(file.Content))
 	}
-	return slices.ContainsFunc(texts, j.summarizer.hasVersion) || slices.ContainsFunc(texts, imageWord.MatchString)
+	return slices.ContainsFunc(texts, j.summarizer.hasVersion) || slices.ContainsFunc(texts, imageAssignment.MatchString)
 }
 
 // omitOtherValues records a chart's further values files that have the version. A plugin can choose values-prod.yaml without naming it.

@@ -109,7 +109,7 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 		return nil, render.NeedsRemote(f.incomplete)
 	case err != nil && f.lacksSecrets && strings.Contains(err.Error(), "Secret"):
 		return nil, refuse(render.Plugin, "Kustomize cannot build %s without its encrypted Secrets, which Candor does not decrypt. "+
-			"Set gitOpsRepo.path and yamlPath, or change the image yourself.", description)
+			"Set gitOpsRepo.path and yamlPath in a SignalPolicy, or change the image yourself.", description)
 	case err != nil: // Argo CD can run an older Kustomize, which accepts more
 		return nil, refuse(render.Invalid, "Kustomize cannot build %[1]s. Run kustomize build %[1]s with Kustomize 5 to see the error.", description)
 	}
