@@ -35,6 +35,7 @@ func TestAPrivateImageDoesNotFailAFirstInstallation(t *testing.T) {
 
 		report := Run(f.Cluster)
 		g.Expect(report.namesWith(c.want)).To(ConsistOf("Registries"), "%v", c)
-		g.Expect(report.Status == Failed).To(Equal(c.want == Failed), "%v", c)
+		hasFailed := report.Status == Failed
+		g.Expect(hasFailed).To(Equal(c.want == Failed), "%v", c)
 	}
 }

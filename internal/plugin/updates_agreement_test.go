@@ -80,7 +80,7 @@ func listStepCases() []stepCase {
 
 	git := withProposal + withCondition("PullRequest", "False", "$")
 	each(git, nextstep.Waiting, "PullRequestMerged PullRequestClosed PullRequestLimitReached RolloutPending GitRateLimited")
-	each(git, nextstep.NeedsPerson, "AuditOnly ImageNotEditable ChartVersionNotEditable OriginNotSupported RestartRequired")
+	each(git, nextstep.NeedsPerson, "AuditOnly ImageNotEditable ChartVersionNotEditable OriginNotSupported PromotionRequired RestartRequired")
 	each(git, nextstep.Declined, "PullRequestDeclined")
 	each(git, nextstep.Blocked, "GitMisconfigured GitHostNotAllowed GitUnauthorized GitNotFound GitRefused GitUnavailable "+chartFailures)
 	each(git, nextstep.Blocked, "PullRequestConflict ImageNotInGit ImageAmbiguous RenderFailed")

@@ -50,7 +50,7 @@ HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        No b
 	g.Expect(json.Unmarshal([]byte(text), &result)).To(Succeed())
 	g.Expect(result.Items[1]).To(MatchJSON(`{
 		"image": "shop/api", "currentVersion": "1.0", "version": "1.1", "removed": {"total": 2, "bySeverity": {"high": 2}}, "severity": "HIGH",
-		"imageSeverity": "HIGH",
+		"imageSeverity": "HIGH", "updateType": "Minor",
 		"state": "Waiting", "reason": "Budget", "message": "No budget until 2026-12-01T13:00:00Z.", "waitUntil": "2026-12-01T13:00:00Z",
 		"namespaces": ["team-a"], "imageUpdates": ["team-a/api"], "workloads": ["team-a/Deployment/api"]}`))
 

@@ -12,14 +12,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-func names(versions []Version) string {
-	var list []string
-	for _, v := range versions {
-		list = append(list, v.Version)
-	}
-	return strings.Join(list, " ")
-}
-
 func TestNewerVersionsStayWithinTheScopeAndSkipUnusableOnes(t *testing.T) {
 	versions := []Version{{Version: "2.3.7", Deprecated: true}, {Version: "2.3.8", KubeVersion: ">=1.40.0-0"}, {Version: "2.3.6", KubeVersion: ">=1.30.0"}}
 	versions = append(versions, Version{Version: "2.12.0", KubeVersion: "<1.30.0"})

@@ -5,8 +5,10 @@ package imageupdate
 
 // These are the default limits on routine pull requests. Fixes for exploited vulnerabilities have higher ones.
 const (
-	// DefaultNamespaceBudget and DefaultClusterBudget are the numbers of new pull requests in a day.
-	DefaultNamespaceBudget, DefaultClusterBudget = 1, 5
+	// DefaultNamespaceBudget is the number of new pull requests for a namespace in a day.
+	DefaultNamespaceBudget = 1
+	// DefaultClusterBudget is the number of new pull requests for the cluster in a day.
+	DefaultClusterBudget = 5
 	// DefaultMaxOpen is the number of open pull requests for a namespace.
 	DefaultMaxOpen = 5
 )

@@ -15,12 +15,12 @@ func TestOnlyAPlainAddressIsASource(t *testing.T) {
 	for stated, want := range map[string][2]string{
 		github:                         {github, github + "/releases"},
 		github + ".git#0c4fe91:alpine": {github, github + "/releases"},
-		" https://www.GitHub.com/shop/web/issues/1/": {github, github + "/releases"},
-		"https://github.com/shop":                    {"https://github.com/shop"},
-		"https://gitlab.com/a/b/c/-/tree/main":       {"https://gitlab.com/a/b/c", "https://gitlab.com/a/b/c/-/releases"},
-		"https://git.example.com:8443/a/b/c":         {"https://git.example.com:8443/a/b/c"},
+		"https://www.GitHub.com/shop/web/issues/1/": {github, github + "/releases"},
+		"https://github.com/shop":                   {"https://github.com/shop"},
+		"https://gitlab.com/a/b/c/-/tree/main":      {"https://gitlab.com/a/b/c", "https://gitlab.com/a/b/c/-/releases"},
+		"https://git.example.com:8443/a/b/c":        {"https://git.example.com:8443/a/b/c"},
 	} {
-		source := ParseSource(stated)
+		source := ParseSource(stated + "\n")
 		NewWithT(t).Expect([2]string{source, ReleasesOf(source)}).To(Equal(want), stated)
 	}
 
