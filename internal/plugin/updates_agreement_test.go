@@ -104,7 +104,7 @@ func listStepCases() []stepCase {
 		{withProposal + withOpen("caveat: ChecksUnreadable, ") + open, nextstep.NeedsPerson, "Look at the checks"},
 		{withProposal + withOpen("") + open, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("shared: true, judgedCommit: c") + open, nextstep.Ready, pullRequestURL},
-		{withProposal + "pullRequest: {url: '" + pullRequestURL + "'}, " + open, nextstep.Ready, pullRequestURL},
+		{withProposal + "pullRequest: {judgedCommit: c, url: '" + pullRequestURL + "'}, " + open, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("leftAlone: true, judgedCommit: c") + leftAlone, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("external: true") + open, nextstep.NeedsPerson, "Review the other changes"},
 		{withProposal + withOpen("draft: true") + open, nextstep.NeedsPerson, "Mark the draft"},

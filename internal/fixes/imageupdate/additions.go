@@ -111,10 +111,10 @@ func DependsOnSuppressions(c candorv1alpha1.Candidate) bool {
 	return HasAdditions(c) && !isBetterAnyway
 }
 
-// listAdditions returns nothing for a candidate that removes nothing, which is rejected in any case.
+// listAdditions returns nothing for a candidate that removes nothing, unless a new exploit would make it harmful.
 func listAdditions(c candorv1alpha1.Candidate) []candorv1alpha1.Vulnerability {
 	switch {
-	case removedBy(&c).Total == 0 || c.Added == nil:
+	case c.Added == nil, removedBy(&c).Total == 0 && !c.AddsOnlyUnselected:
 		return nil
 	case c.AddedSuppressed == nil:
 		return c.Added.Top

@@ -63,6 +63,8 @@ func TestAVersionThatFixesNothingRecordsWhetherItsAdditionsMatter(t *testing.T) 
 	for added, want := range map[string]bool{"": false, "N/LOW/x M/MEDIUM/x": true, "N/LOW/x M/HIGH/x": false, "KEV2/LOW/x": false} {
 		c := newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "2"}, newReport("alpine", unchanged+added))
 		NewWithT(t).Expect(c.AddsOnlyUnselected).To(Equal(want), added)
+		isWatchedForExploits := len(listAdditions(c)) > 0
+		NewWithT(t).Expect(isWatchedForExploits).To(Equal(want), added)
 	}
 }
 

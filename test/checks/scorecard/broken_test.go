@@ -167,7 +167,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 		{
 			"a first form that the API server rejects", "console", "spec.fixes.pullRequestBudget.maxPullRequests: Required",
 			func(b *Bundle) {
-				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], `"maxPullRequests":1`, "", 1)
+				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], `,"pullRequestBudget":null`, "", 1)
 			},
 		},
 		{

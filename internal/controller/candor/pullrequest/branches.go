@@ -91,7 +91,7 @@ func (c *check) findReopened(ctx context.Context) error {
 		if pull != nil && gitops.IsWorthAdopting(c.update, c.record, pull, declined) {
 			c.reopened = &gitops.Record{
 				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
-				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]),
+				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]), Verified: c.edit.IsVerified,
 			}
 			return nil
 		}

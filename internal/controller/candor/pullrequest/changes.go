@@ -5,10 +5,11 @@ package pullrequest
 
 import (
 	"context"
-	"errors"
 
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
-	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -25,16 +26,24 @@ func setsVersion(ctx context.Context, tree *forge.Tree, places []manifest.Place,
 	return true, nil
 }
 
-// changesOnly reports whether a pull request changes nothing but an image's version in the places. The image can be empty. Changes that
-// stay unreadable need a review, and must not hold up a fix.
+// changesOnly reports whether a pull request changes nothing but an image's version in the places. The image can be empty. A failed request
+// is repeated in the next check. Changes that stay unreadable then need a review, so that they do not hold up Candor's own fix.
 func changesOnly(ctx context.Context, git *gitaccess.Session, pull *forge.PullRequest, places []manifest.Place, image manifest.Image) (bool, error) {
 	if image == (manifest.Image{}) {
 		return false, nil
 	}
 
 	lines, err := git.Repository.ListChangedLines(ctx, pull)
-	if forge.IsTemporary(err) && !errors.Is(err, egress.ErrBodyTooLarge) {
-		return false, git.Explain("read the changes of pull request "+gitops.URL(pull), err)
+	if err == nil {
+		return manifest.ChangesOnly(lines, places, image), nil
 	}
-	return manifest.ChangesOnly(lines, places, image), nil
+
+	failure := git.Explain("read the changes of pull request "+gitops.URL(pull), err)
+	isFirstOutage := failure.Reason == candorv1alpha1.ReasonGitUnavailable && gitops.Condition(git.Update).Reason != failure.Reason
+	if isFirstOutage || failure.Reason == candorv1alpha1.ReasonGitRateLimited {
+		return false, failure
+	}
+
+	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", gitops.URL(pull))
+	return false, nil
 }

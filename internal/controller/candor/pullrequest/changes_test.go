@@ -6,7 +6,9 @@ package pullrequest
 import (
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -57,19 +59,29 @@ func TestAPullRequestIsReadyOnlyWhileItChangesNothingElse(t *testing.T) {
 	}
 }
 
-func TestChangesThatCandorCannotReadNeedAReview(t *testing.T) {
-	f := newFixture(t)
-	f.pushGroup(1, "db:1.0.5")
-	f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if strings.HasSuffix(r.URL.Path, "/files") {
-			next = http.NotFoundHandler()
-		}
-		next.ServeHTTP(w, r)
-	})
+func TestChangesThatStayUnreadableDoNotHoldUpTheFixForAnExploit(t *testing.T) {
+	for _, test := range []struct{ status, failures, ready int }{
+		{http.StatusInternalServerError, 1, 1},
+		{http.StatusGatewayTimeout, 2, 2},
+		{http.StatusNotFound, 1, 2},
+	} {
+		f := newFixture(t)
+		f.edits = newEdits()
+		f.pushGroup(1, "db:1.0.5")
+		var requests atomic.Int32
+		f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if strings.HasSuffix(r.URL.Path, "/files") && int(requests.Add(1)) <= test.failures {
+				w.WriteHeader(test.status)
+				return
+			}
+			next.ServeHTTP(w, r)
+		})
 
-	db := f.addSearched("shop", "db", better("1.0.5", 0))
-	f.settle(0, db)
-	f.expectReview(db)
+		db := f.addSearched("shop", "db", urgent("1.0.5"))
+		f.settle(0, db)
+		f.settle(time.Minute, db)
+		f.expectReady(db, test.ready)
+	}
 }
 
 func TestAnUpgradeReadsTheChangesOfASingleUpdateWithoutAnotherComment(t *testing.T) {

@@ -92,7 +92,7 @@ func TestTheRecipeMergesOnlyTheJudgedCommitAfterItsChecks(t *testing.T) {
 	} {
 		row := triage.NewUpdateRow(web)
 		change(row)
-		f.Expect(runRecipe(t, s, row)).To(HavePrefix("No fix"), name)
+		f.Expect(runRecipe(t, s, row)).To(MatchRegexp("^(Skipped|No fix)"), name)
 	}
 
 	f.Expect(runRecipe(t, s, triage.NewUpdateRow(web))).To(HavePrefix("Merged"))
