@@ -123,7 +123,10 @@ func TestEachSituationHasItsStep(t *testing.T) {
 	}
 
 	u := newUpdate("shop/web", urgent, stored)
-	NewWithT(t).Expect(Read(u, *other(u)).Step().After).To(HavePrefix(" is open too"))
+	NewWithT(t).Expect(Read(u, *other(u)).Step().After).To(HavePrefix(" is open too, and"))
+
+	grouped(u)
+	NewWithT(t).Expect(Read(u, *other(u)).Step().After).To(HaveSuffix("need a review"))
 }
 
 func TestWithoutAnOpenPullRequestTheVersionAloneIsJudged(t *testing.T) {

@@ -95,6 +95,8 @@ func describeUnreadableChecks(*Row) Phrase {
 
 func describeMerge(r *Row) Phrase {
 	switch {
+	case r.record.URL == "" && r.Other.IsGroup():
+		return Phrase{Before: "Pull request", After: " is open too, but its other changes need a review"}
 	case r.record.URL == "": // it is not the step to take
 		return Phrase{Before: "Pull request", After: " is open too, and", Detail: imageupdate.DescribeEffect(r.scanned())}
 	case r.record.External:

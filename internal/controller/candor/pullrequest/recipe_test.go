@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -28,18 +27,12 @@ func runRecipe(t *testing.T, s *gitea.Server, rows ...*triage.UpdateRow) string 
 	input, err := json.Marshal(map[string]any{"items": rows})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 
-	for {
-		command := exec.CommandContext(t.Context(), "bash", "../../../../config/samples/merge-exploit-fixes.sh", "gitea", s.URL+"/shop/deploy")
-		command.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + s.Token}
-		command.Stdin = bytes.NewReader(input)
-		output, err := command.CombinedOutput()
-		NewWithT(t).Expect(err != nil).To(Equal(bytes.Contains(output, []byte("Did not merge"))), "%s", output)
-
-		if !bytes.Contains(output, []byte("try again later")) { // Gitea checks for conflicts in the background
-			return string(output)
-		}
-		time.Sleep(200 * time.Millisecond)
-	}
+	command := exec.CommandContext(t.Context(), "bash", "../../../../config/samples/merge-exploit-fixes.sh", "gitea", s.URL+"/shop/deploy")
+	command.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + s.Token}
+	command.Stdin = bytes.NewReader(input)
+	output, err := command.CombinedOutput()
+	NewWithT(t).Expect(err != nil).To(Equal(bytes.Contains(output, []byte("Did not merge"))), "%s", output)
+	return string(output)
 }
 
 func TestTheRecipeMergesOnlyTheJudgedCommitAfterItsChecks(t *testing.T) {
