@@ -129,6 +129,8 @@ func (in inputs) hash() string {
 	proposed := string(imageupdate.KindOf(in.update)) // after the first search for candidates, Candor looks for other pull requests
 	if p := gitops.Proposal(in.update); p != nil {
 		proposed = gitops.Identify(p) + string(p.Verdict) + p.Urgency.ExploitsHash // an exploit ends the wait for a group
+	} else if subject := gitops.Subject(in.update); subject != nil && subject.BeyondScope {
+		proposed += subject.Version() // it becomes the subject only after a check has stored the pull request that sets it
 	}
 	u, o := in.update, in.operating.Spec
 	return gitops.Hash(

@@ -293,7 +293,7 @@ func TestAnExternalPullRequestGetsOneCommentDespiteACrash(t *testing.T) {
 		f.expect(u, poll, "PullRequestOpen")
 		f.expectStates("open")
 		comments := f.git.PullRequests()[0].Comments
-		f.Expect(comments).To(ConsistOf(ContainSubstring("not checked the rest")))
+		f.Expect(comments).To(ConsistOf(ContainSubstring("Candor has checked only")))
 		f.Expect(strings.Contains(comments[0], "CVE")).To(Equal(!isPublic))
 	}
 }

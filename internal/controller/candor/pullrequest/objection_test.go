@@ -194,6 +194,7 @@ func TestACommentFollowsALaterScanAndALaterMinimumAge(t *testing.T) {
 	addsLow.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, BySeverity: candorv1alpha1.SeverityCounts{Low: 1}}
 	for _, c := range []candorv1alpha1.Candidate{better("1.2.0", 0), better("1.2.0", 1), addsLow, f.young("1.2.0"), better("1.2.0", 0)} {
 		f.judge(u, c)
+		f.settle(0, u)
 		f.expect(u, 0, "PullRequestOpen")
 	}
 	f.expectComments(1, "adds none", "adds 1 vulnerability (1 low)", "Do not merge before", "Review and merge")
