@@ -328,7 +328,7 @@ e2e-scan: build fakefleet-build ## Run only the tests of e2e-trivy in which Triv
 	$(e2e) -ginkgo.label-filter=scan
 
 .PHONY: e2e-guide
-e2e-guide: build fakefleet-build $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) $(OPM) ## Follow the guide for OLM to a pull request; needs OLM, Trivy Operator and Flux in the cluster
+e2e-guide: build fakefleet-build $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) $(OPM) ## Follow the manual to a pull request, with OLM and with Helm; needs OLM, Trivy Operator and Flux in the cluster
 	RELEASE_GOFLAGS="$$GOFLAGS" $(e2e) -ginkgo.label-filter=guide
 
 .PHONY: e2e-argocd

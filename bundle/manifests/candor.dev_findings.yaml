@@ -29,6 +29,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Suppressed")].status
       name: Suppressed
       type: string
+    - jsonPath: .spec.evidence.exploited[0].id
+      name: Exploited
+      type: string
+    - jsonPath: .status.dueTime
+      name: Due
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -44,26 +50,18 @@ spec:
       name: Container
       priority: 1
       type: string
-    - jsonPath: .spec.evidence.bySeverity.critical
+    - jsonPath: .spec.history.bySeverity[?(@.severity=="CRITICAL")].open
       name: Critical
       priority: 1
       type: integer
-    - jsonPath: .spec.evidence.bySeverity.high
+    - jsonPath: .spec.history.bySeverity[?(@.severity=="HIGH")].open
       name: High
       priority: 1
       type: integer
-    - jsonPath: .spec.evidence.exploited[0].id
-      name: Exploited
-      priority: 1
-      type: string
     - jsonPath: .spec.evidence.epssPercentile
       name: EPSS
       priority: 1
       type: integer
-    - jsonPath: .status.dueTime
-      name: Due
-      priority: 1
-      type: string
     - jsonPath: .status.conditions[?(@.type=="Explained")].reason
       name: Explained
       priority: 1
@@ -695,7 +693,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
-                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
                             package.
                           maxLength: 64
                           type: string
@@ -930,7 +928,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
-                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
                             package.
                           maxLength: 64
                           type: string
@@ -1206,6 +1204,36 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  end:
+                    description: end describes how the workload ended. This field
+                      is set when the outcome becomes WorkloadGone.
+                    properties:
+                      late:
+                        description: late is true if the workload had stopped running
+                          long before the Finding ended. Chat and email are not notified
+                          of such an end.
+                        type: boolean
+                      reason:
+                        description: reason is Deleted, ContainerRemoved, NoPods or
+                          Finished.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      runDigest:
+                        description: |-
+                          runDigest is a hash of the entries and Suppressions of a short-lived workload without a fix. Candor keeps only some of the Findings
+                          with the same hash, image repository and owner.
+                        maxLength: 64
+                        type: string
+                    required:
+                    - reason
+                    type: object
+                  failedBy:
+                    description: |-
+                      failedBy is Pods or Resource, depending on which of them fails the checks of a custom resource. If this field is unset, the Pods do
+                      if source.refName equals source.name.
+                    maxLength: 64
+                    type: string
                   imageIDs:
                     description: |-
                       imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
@@ -1290,6 +1318,12 @@ spec:
                     description: scoredRatings holds the highest rating of each vulnerability
                       that has a score but no severity. The format is internal to
                       Candor.
+                    maxLength: 8192
+                    type: string
+                  unfixedRules:
+                    description: unfixedRules records the rules that were closed without
+                      a fix, so that a later pass fixes them. The format is internal
+                      to Candor.
                     maxLength: 8192
                     type: string
                 type: object
@@ -1776,7 +1810,7 @@ spec:
                 properties:
                   evictedUntilTime:
                     description: |-
-                      evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time have been deleted.
+                      evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time can be missing.
                       Candor sets this field in only one of the remaining Findings at a time, so the latest value in the namespace applies.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$

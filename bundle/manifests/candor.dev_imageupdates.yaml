@@ -229,7 +229,8 @@ spec:
                     type: string
                   digest:
                     description: digest is set if the step is to run the candidate
-                      that has this digest, and whose adviceOnly field is true.
+                      that has this digest, and whose adviceOnly or beyondScope field
+                      is true.
                     maxLength: 160
                     type: string
                   message:
@@ -250,8 +251,8 @@ spec:
                 type: object
               candidates:
                 description: |-
-                  candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
-                  it is outside the policy's scope, but is not proposed then.
+                  candidates lists the images that Candor compares with the running image. It includes the nearest and the newest release beyond the
+                  policy's scope, and the versions that other pull requests set.
                 items:
                   description: Candidate is another image in the repository of the
                     running image.
@@ -452,10 +453,20 @@ spec:
                         format is internal to Candor.
                       maxLength: 64
                       type: string
+                    addsOnlyUnselected:
+                      description: |-
+                        addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                        policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                      type: boolean
                     adviceOnly:
                       description: |-
                         adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                         it only in status.advice, and never proposes it.
+                      type: boolean
+                    beyondScope:
+                      description: |-
+                        beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                        vulnerability or for another tool's pull request.
                       type: boolean
                     buildDates:
                       description: buildDates is set once Candor has read the images
@@ -563,9 +574,9 @@ spec:
                           minLength: 1
                           type: string
                         notCompared:
-                          description: |-
-                            notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                            arguments.
+                          description: notCompared describes other images that the
+                            version can change, and that Candor does not scan, such
+                            as an image in a ConfigMap.
                           maxLength: 512
                           type: string
                         release:
@@ -577,6 +588,11 @@ spec:
                         repository:
                           description: repository is the URL of the chart repository.
                           maxLength: 2048
+                          type: string
+                        step:
+                          description: step is Patch, Minor, SkipsMinor or Major.
+                            It describes the way from currentVersion to version.
+                          maxLength: 32
                           type: string
                         version:
                           description: version is the candidate's version of the chart.
@@ -908,6 +924,12 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    source:
+                      description: source is the HTTPS address of the source code,
+                        as the image or the chart states it. Candor does not verify
+                        it.
+                      maxLength: 256
+                      type: string
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
                         if that tag was pushed again.
@@ -1137,7 +1159,7 @@ spec:
                     properties:
                       cause:
                         description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
-                          Failed or RolledBack.
+                          Failed, HydrationFailed or RolledBack.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -1376,10 +1398,20 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  addsOnlyUnselected:
+                    description: |-
+                      addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                      policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                    type: boolean
                   adviceOnly:
                     description: |-
                       adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                       it only in status.advice, and never proposes it.
+                    type: boolean
+                  beyondScope:
+                    description: |-
+                      beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                      vulnerability or for another tool's pull request.
                     type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
@@ -1483,9 +1515,9 @@ spec:
                         minLength: 1
                         type: string
                       notCompared:
-                        description: |-
-                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                          arguments.
+                        description: notCompared describes other images that the version
+                          can change, and that Candor does not scan, such as an image
+                          in a ConfigMap.
                         maxLength: 512
                         type: string
                       release:
@@ -1497,6 +1529,11 @@ spec:
                       repository:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
+                        type: string
+                      step:
+                        description: step is Patch, Minor, SkipsMinor or Major. It
+                          describes the way from currentVersion to version.
+                        maxLength: 32
                         type: string
                       version:
                         description: version is the candidate's version of the chart.
@@ -1827,6 +1864,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  source:
+                    description: source is the HTTPS address of the source code, as
+                      the image or the chart states it. Candor does not verify it.
+                    maxLength: 256
+                    type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
                       if that tag was pushed again.
@@ -1979,12 +2021,17 @@ spec:
                     type: boolean
                   external:
                     description: external is true if a user or another tool opened
-                      the pull request. Candor has checked only that it sets the scanned
-                      version.
+                      the pull request.
                     type: boolean
                   inputsHash:
                     description: inputsHash lets Candor detect that the proposal or
                       the settings have changed. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  judgedCommit:
+                    description: |-
+                      judgedCommit is the latest commit of a pull request that Candor opened. This field is unset if the pull request may change more than
+                      Candor's edit.
                     maxLength: 64
                     type: string
                   judgments:
@@ -2015,7 +2062,7 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
                             status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
@@ -2094,6 +2141,11 @@ spec:
                             that Candor's latest comment gives a verdict for.
                           maxLength: 289
                           type: string
+                        commit:
+                          description: commit is the commit whose changes Candor has
+                            last read.
+                          maxLength: 64
+                          type: string
                         contentHash:
                           description: contentHash lets Candor detect that the pull
                             request has changed. The format is internal to Candor.
@@ -2131,6 +2183,11 @@ spec:
                             has another verdict. The format is internal to Candor.
                           maxLength: 64
                           type: string
+                        singleUpdate:
+                          description: |-
+                            singleUpdate is true if the pull request, at that commit, changes nothing but the version for these workloads. Any other pull request
+                            needs a review.
+                          type: boolean
                         url:
                           description: url is the address of the pull request.
                           maxLength: 2048
@@ -2223,6 +2280,10 @@ spec:
                     description: url is the address of the pull request.
                     maxLength: 2048
                     type: string
+                  verified:
+                    description: verified is true if Candor has rendered the manifests,
+                      and has seen that the edited value sets the image.
+                    type: boolean
                   wait:
                     description: wait is set while the proposal waits for its turn.
                       If a pull request is open, its replacement waits.
@@ -2276,6 +2337,12 @@ spec:
                   kind:
                     description: kind is Tags, Chart or None.
                     maxLength: 64
+                    type: string
+                  newestChartVersion:
+                    description: newestChartVersion is the newest version of the chart
+                      that is not deprecated and supports the cluster. It can be the
+                      deployed one.
+                    maxLength: 128
                     type: string
                   nextTime:
                     description: nextTime is the time of the next search. To search
@@ -2619,10 +2686,20 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  addsOnlyUnselected:
+                    description: |-
+                      addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                      policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                    type: boolean
                   adviceOnly:
                     description: |-
                       adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                       it only in status.advice, and never proposes it.
+                    type: boolean
+                  beyondScope:
+                    description: |-
+                      beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                      vulnerability or for another tool's pull request.
                     type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
@@ -2726,9 +2803,9 @@ spec:
                         minLength: 1
                         type: string
                       notCompared:
-                        description: |-
-                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                          arguments.
+                        description: notCompared describes other images that the version
+                          can change, and that Candor does not scan, such as an image
+                          in a ConfigMap.
                         maxLength: 512
                         type: string
                       release:
@@ -2740,6 +2817,11 @@ spec:
                       repository:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
+                        type: string
+                      step:
+                        description: step is Patch, Minor, SkipsMinor or Major. It
+                          describes the way from currentVersion to version.
+                        maxLength: 32
                         type: string
                       version:
                         description: version is the candidate's version of the chart.
@@ -3069,6 +3151,11 @@ spec:
                       the verdict is based.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  source:
+                    description: source is the HTTPS address of the source code, as
+                      the image or the chart states it. Candor does not verify it.
+                    maxLength: 256
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag

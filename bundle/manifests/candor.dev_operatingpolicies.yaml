@@ -25,12 +25,15 @@ spec:
       type: string
     - jsonPath: .spec.model.name
       name: Model
+      priority: 1
       type: string
     - jsonPath: .status.budget.calls
       name: Calls
+      priority: 1
       type: integer
     - jsonPath: .status.budget.callsLeft
       name: Calls left
+      priority: 1
       type: integer
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready

@@ -453,7 +453,7 @@ spec:
               pullRequestBudget:
                 description: |-
                   pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
-                  If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
+                  If this field is unset, fixes for exploited vulnerabilities have a limit of 2, and none in the week after the KEV catalog added them.
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests
@@ -1247,6 +1247,13 @@ spec:
                     lastDigestTime:
                       description: lastDigestTime is the time when the most recent
                         daily summary or daily message was sent to the sink.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    linksStartTime:
+                      description: linksStartTime is the time from which a chat or
+                        Email sink receives the link to each pull request that removes
+                        a new exploit.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

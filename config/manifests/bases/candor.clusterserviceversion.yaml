@@ -1021,8 +1021,8 @@ spec:
         displayName: Advice
         path: advice
       - description: |-
-          candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
-          it is outside the policy's scope, but is not proposed then.
+          candidates lists the images that Candor compares with the running image. It includes the nearest and the newest release beyond the
+          policy's scope, and the versions that other pull requests set.
         displayName: Candidates
         path: candidates
       - description: |-
@@ -1673,7 +1673,7 @@ spec:
         path: providers
       - description: |-
           pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
-          If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
+          If this field is unset, fixes for exploited vulnerabilities have a limit of 2, and none in the week after the KEV catalog added them.
         displayName: Pull request budget
         path: pullRequestBudget
       - description: sinks lists the destinations for notifications.
