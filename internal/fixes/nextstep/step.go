@@ -143,6 +143,7 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 		step = stepOfMinimumAge(u, awaited)
 	case offer != nil:
 		step = stepOfOffer(u)
+		step.Message = join(step.Message, describeDeclinedFix(u))
 	case AwaitsRollout(u):
 		step = stepOfRollout(u)
 	default:
