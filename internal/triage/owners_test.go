@@ -46,3 +46,11 @@ func TestALabelOnThePodsCountsAfterTheWorkloadsAndBeforeTheNamespaces(t *testing
 		NewWithT(t).Expect(owners.Of("team-a", workload)).To(Equal(want), workload)
 	}
 }
+
+func TestAPodWithoutAControllerHasTheOwnerOfItsOwnLabel(t *testing.T) {
+	pod := newPod("debug", "", "a")
+	pod.Labels = map[string]string{"team": "red"}
+	s := NewSearch()
+	s.Add(NewPodPart(pod))
+	NewWithT(t).Expect(s.Owners(nil, Ownership{Label: "team"}).Of("team-a", "Pod/debug")).To(Equal(Owner("red")))
+}
