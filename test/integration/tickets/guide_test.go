@@ -276,7 +276,9 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 
 	By("changing nothing after a restart")
 	in.waitUntilQuiet()
-	tickets, writes := in.jira.Issues(), in.jira.Writes()+in.countFindingWrites()
+	tickets := in.jira.Issues()
+	jiraWrites := in.jira.Writes()
+	findingWrites := in.countFindingWrites()
 	messages := len(in.slack.Requests())
 	in.manager.Stop()
 	stopped := clock.RealClock{}.Now()
@@ -284,8 +286,9 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	Eventually(in.alerts).Should(And(HaveLen(3), HaveEach(HaveField("UpdatedAt", BeTemporally(">", stopped)))))
 	Eventually(func() float64 { return suite.Sum(in.manager.Registry, "candor_reports_ingested_total") }).Should(BeNumerically(">=", 3))
 	in.waitUntilQuiet()
-	Expect(in.jira.Writes() + in.countFindingWrites()).To(Equal(writes))
+	Expect(in.countFindingWrites()).To(Equal(findingWrites), "writes to Findings")
 	Expect(in.jira.Issues()).To(Equal(tickets))
+	Expect(in.jira.Writes()).To(Equal(jiraWrites), "writes to Jira")
 	Expect(in.slack.Requests()).To(HaveLen(messages))
 
 	By("closing only the ticket of the team that has fixed all of its workloads")
