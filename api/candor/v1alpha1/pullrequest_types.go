@@ -341,6 +341,12 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	DeclinedTags []string `json:"declinedTags,omitempty"`
 
+	// declinedPullRequests has the pull request for each item of declinedTags, if Candor knows it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	DeclinedPullRequests []DeclinedPullRequest `json:"declinedPullRequests,omitempty"`
+
 	// tag is the tag of the image that the pull request proposes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
@@ -497,6 +503,34 @@ type DeclinedVersion struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
+
+	// url is the address of the pull request. This field is unset if the address is unknown or too long.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	URL string `json:"url,omitempty"`
+
+	// reverted is true if the pull request was merged, and a user has reverted its change.
+	// +optional
+	Reverted bool `json:"reverted,omitempty"`
+}
+
+// DeclinedPullRequest is a pull request that a user has closed or reverted.
+type DeclinedPullRequest struct {
+	// version is an item of declinedTags.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	Version string `json:"version,omitempty"`
+
+	// url is the address of the pull request.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	URL string `json:"url,omitempty"`
+
+	// reverted is true if the pull request was merged, and a user has reverted its change.
+	// +optional
+	Reverted bool `json:"reverted,omitempty"`
 }
 
 // Declines reports whether a user has declined a candidate's version or digest. s may be nil.
