@@ -48,7 +48,7 @@ type ApplicationStatus struct {
 			Resources []Member
 		}
 	}
-	// SourceType is the tool that renders the only source: Helm, Kustomize, Directory or Plugin. SourceTypes is for several sources.
+	// SourceType is the tool that renders spec.source: Helm, Kustomize, Directory or Plugin. SourceTypes is for spec.sources, even with one item.
 	SourceType     string
 	SourceTypes    []string
 	SourceHydrator struct {
@@ -100,19 +100,28 @@ func (a Application) Watches(file string) bool {
 	return len(items) == 0
 }
 
+// sourceType returns the tool that Argo CD reports for the source with an index in AllSources, or "". With a source hydrator, that is the tool
+// for the hydrated branch. The status does not name the one for the dry source.
+func (a Application) sourceType(index int) string {
+	switch {
+	case a.Spec.SourceHydrator != nil, len(a.Spec.Sources) == 0:
+		return a.Status.SourceType
+	case index < len(a.Status.SourceTypes):
+		return a.Status.SourceTypes[index]
+	}
+	return ""
+}
+
 // HasDiscoveredPlugin reports whether Argo CD renders the source with an index in AllSources with a plugin that the spec does not name.
 func (a Application) HasDiscoveredPlugin(index int) bool {
-	tools := a.Status.SourceTypes
-	if len(a.Spec.Sources) == 0 {
-		tools = []string{a.Status.SourceType}
-	}
-	return index < len(tools) && tools[index] == "Plugin" && a.Spec.AllSources()[index].Plugin == nil
+	return a.sourceType(index) == "Plugin" && a.Spec.AllSources()[index].Plugin == nil
 }
 
 // DeploysArtifact reports whether the only source is an OCI artifact with manifests. In the spec, such a source looks like a chart.
 func (a Application) DeploysArtifact() bool {
-	hasManifests := a.Status.SourceType == "Kustomize" || a.Status.SourceType == "Directory"
-	return hasManifests && len(a.Spec.Sources) == 0 && a.Spec.Source.IsChart()
+	sources, tool := a.Spec.AllSources(), a.sourceType(0)
+	hasManifests := tool == "Kustomize" || tool == "Directory"
+	return hasManifests && len(sources) == 1 && sources[0].IsChart()
 }
 
 // ReleaseName returns the name with which Argo CD renders the chart of a source.
