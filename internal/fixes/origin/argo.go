@@ -25,7 +25,7 @@ var pinnedRevision = regexp.MustCompile(`^[0-9a-f]{40,64}$|^refs/|[*^~<>= ]`)
 // managedByLabel is the label with which OpenShift GitOps assigns a namespace to the Argo CD in another one.
 const managedByLabel = "argocd.argoproj.io/managed-by"
 
-// kargoAnnotation has the project and the name of the stage that may update an Application.
+// kargoAnnotation lists the stages that may update an Application, in the form "project:stage,project:stage".
 const kargoAnnotation = "kargo.akuity.io/authorized-stage"
 
 // trackedBy returns the Application that the tracking annotation or label of o names. The namespace is empty for that of Argo CD itself.
@@ -269,9 +269,10 @@ func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
 	o, err := readSources(resource)
 
 	// The remedies for other problems do not apply, because Kargo itself can pin a commit or build an artifact.
-	if name := resource.GetAnnotations()[kargoAnnotation]; name != "" {
-		return o, problemf(candorv1alpha1.ReasonPromotionRequired, "Kargo's stage %.130s manages %s, so a promotion could undo a merge. "+
-			"If no Warehouse subscribes to the image or chart, change the version in the files that Kargo promotes.", name, o.Ref)
+	if stages := strings.TrimSpace(resource.GetAnnotations()[kargoAnnotation]); stages != "" {
+		names := strings.FieldsFunc(stages, func(r rune) bool { return r == ',' })
+		return o, problemf(candorv1alpha1.ReasonPromotionRequired, "Kargo manages %s, so a promotion to %.260s could undo a merge. "+
+			"If no Warehouse subscribes to the image or chart, change the version in the files that Kargo promotes.", o.Ref, strings.Join(names, " or "))
 	}
 	return o, err
 }

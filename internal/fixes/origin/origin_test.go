@@ -170,6 +170,17 @@ func TestWhatKargoManagesNeedsAPromotion(t *testing.T) {
 	}
 }
 
+func TestEachStageOfKargoIsNamed(t *testing.T) {
+	for annotation, want := range map[string]string{
+		"shop:prod":         "shop:prod",
+		"shop:eu,shop:us":   "shop:eu or shop:us",
+		"shop:eu, shop:us,": "shop:eu or shop:us",
+	} {
+		c := newArgo().with(webApplication, "labels:", "annotations: {kargo.akuity.io/authorized-stage: '"+annotation+"'}, labels:")
+		NewWithT(t).Expect(c.find(t, tracked).Problem).To(MatchError(ContainSubstring("a promotion to " + want + " could")))
+	}
+}
+
 func TestKargoAlsoManagesAChildOnTheBranchOfItsStage(t *testing.T) {
 	find := func(branch string) *origin.Origin {
 		c := newArgo().with(rootApplication, "spec:", "metadata: {annotations: {kargo.akuity.io/authorized-stage: 'shop:prod'}}, spec:")
