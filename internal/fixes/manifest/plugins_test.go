@@ -35,6 +35,9 @@ func TestAGeneratorOfSecretsIsOmitted(t *testing.T) {
 	const replaces = "name: web, annotations: {kustomize.config.k8s.io/behavior: replace}"
 	q := from(application("source: {path: shop}"))
 	unknown := strings.ReplaceAll(ksops, "ksops", "rewrite")
+	withBehavior := func(behavior string) files {
+		return withSecrets("", "login.enc.yaml", deployment("name: other, annotations: {kustomize.config.k8s.io/behavior: "+behavior+"}", "ENC"))
+	}
 
 	runSafetyCases(t, map[string]safetyCase{
 		"without an origin":       {withSecrets(""), newQuery(), ""},
@@ -43,6 +46,8 @@ func TestAGeneratorOfSecretsIsOmitted(t *testing.T) {
 		"a deprecated patch":      {withSecrets("patchesStrategicMerge: ['" + login + "']"), q, ""},
 		"a replaced Secret":       {withSecrets("", "login.enc.yaml", strings.Replace(login, "name: login", replaces, 1)), q, ""},
 		"a replaced workload":     {withSecrets("", "login.enc.yaml", deployment(replaces, "ENC")), q, "encrypted resources in shop/secrets/login.enc.yaml"},
+		"a created workload":      {withBehavior("create"), q, ""},
+		"an encrypted behavior":   {withBehavior("ENC"), q, "encrypted resources in"},
 		"beside another plugin":   {withSecrets("", "generator.yaml", "---\n"+ksops+"\n---\n"+unknown), q, "needs a plugin"},
 		"used as a transformer":   {withSecrets("transformers: [secrets/generator.yaml]"), q, "needs a plugin"},
 		"a missing device plugin": {withSecrets("components: [device-plugin]"), q, "has no shop/device-plugin"},

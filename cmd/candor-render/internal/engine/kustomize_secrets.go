@@ -36,6 +36,7 @@ func (j *job) omitSecretGenerators(directory string, k *types.Kustomization) boo
 
 // mayReplaceImage reports whether an encrypted resource changes another one that is no Secret. KSOPS accepts all kinds of resources.
 func mayReplaceImage(r resource) bool {
-	changesOther := r.annotation(behaviorAnnotation) != ""
+	behavior := r.annotation(behaviorAnnotation)
+	changesOther := behavior != "" && behavior != "create" // the value itself can be encrypted
 	return changesOther && r.kind() != "Secret"
 }
