@@ -22,13 +22,17 @@ import (
 )
 
 func TestTheAdviceForOLMv1NamesTheClusterExtension(t *testing.T) {
-	for kind, name := range map[string]string{"ClusterExtension": "tills", "ClusterObjectSet": "tills-3"} {
+	for name, references := range map[string][]metav1.OwnerReference{
+		"Helm":         {{APIVersion: "olm.operatorframework.io/v1", Kind: "ClusterExtension", Name: "tills"}},
+		"Boxcutter":    {{APIVersion: "olm.operatorframework.io/v1", Kind: "ClusterObjectSet", Name: "tills-3"}},
+		"kept by Helm": nil,
+	} {
 		owner := ownerOf(&metav1.ObjectMeta{
 			Labels:          map[string]string{"olm.operatorframework.io/owner-name": "tills"},
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "olm.operatorframework.io/v1", Kind: kind, Name: name}},
+			OwnerReferences: references,
 		})
 		NewWithT(t).Expect(imageupdate.AdviseOwner(*owner)).To(And(
-			HaveField("Action", BeEquivalentTo("UpdateOperator")), HaveField("Message", ContainSubstring("ClusterExtension tills."))))
+			HaveField("Action", BeEquivalentTo("UpdateOperator")), HaveField("Message", ContainSubstring("ClusterExtension tills."))), name)
 	}
 }
 

@@ -68,10 +68,11 @@ func ignoreProblem(err error) error {
 }
 
 func ownerOf(workload metav1.Object) *imageupdate.Owner {
+	extension := workload.GetLabels()[origin.GroupOLMv1+"/owner-name"]
 	for _, reference := range workload.GetOwnerReferences() {
 		kind := schema.FromAPIVersionAndKind(reference.APIVersion, reference.Kind)
 		if kind.Group == origin.GroupOLMv1 { // the owner can also be a revision of the extension, which users do not edit
-			name := cmp.Or(workload.GetLabels()[origin.GroupOLMv1+"/owner-name"], reference.Name)
+			name := cmp.Or(extension, reference.Name)
 			return &imageupdate.Owner{Kind: imageupdate.KindClusterExtension, Name: name, IsOLM: true}
 		}
 
@@ -82,6 +83,10 @@ func ownerOf(workload metav1.Object) *imageupdate.Owner {
 		if isOLM || isOperator {
 			return &imageupdate.Owner{Kind: reference.Kind, Namespace: workload.GetNamespace(), Name: reference.Name, IsOLM: isOLM}
 		}
+	}
+
+	if extension != "" { // OLM v1's Helm applier sets no owner reference on a resource with the policy "keep"
+		return &imageupdate.Owner{Kind: imageupdate.KindClusterExtension, Name: extension, IsOLM: true}
 	}
 	return nil
 }
