@@ -121,7 +121,7 @@ func (d Description) writeImageChange(b *strings.Builder) {
 		b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
 			"and nothing else changes but other uses of the image and its version.\n")
 	} else {
-		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value, " +
+		b.WriteString("\n**This change was not verified.** Check that the workload uses the changed value, " +
 			"and which other images use it.\n")
 	}
 	if len(d.Edit.Companions) > 0 {
