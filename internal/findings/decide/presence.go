@@ -15,7 +15,7 @@ import (
 // presence answers whether a Finding's workload still runs.
 type presence struct {
 	state reader.WorkloadState
-	// isOver is true if the Job or all reported Pods finished long ago.
+	// isOver is true if all Jobs and reported Pods finished long ago.
 	isOver bool
 	// isContainerRemoved is true if no Pod template has the container.
 	isContainerRemoved bool

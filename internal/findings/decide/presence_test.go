@@ -127,7 +127,10 @@ func TestWorkEndsAWeekAfterItHasFinished(t *testing.T) {
 		"a Pod":                        {"Pod", reader.Ref{Kind: "Pod", Name: "web"}, false, true},
 		"a TaskRun":                    {"TaskRun", reader.Ref{Kind: "Pod", Name: "web-0"}, false, true},
 		"a Workflow with a later step": {"Workflow", reader.Ref{Kind: "Pod", Name: "web-0"}, true, false},
+		"a JobSet":                     {"JobSet", job, false, true},
+		"a database with a setup Job":  {"Cluster", job, true, false},
 		"a CronJob":                    {"CronJob", job, false, false},
+		"an AdvancedCronJob":           {"AdvancedCronJob", job, false, false},
 		"a ScaledJob":                  {"ScaledJob", job, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -165,4 +168,25 @@ func TestWorkEndsAWeekAfterItHasFinished(t *testing.T) {
 			g.Expect(c.lookups).To(BeZero())
 		})
 	}
+}
+
+func TestAnOwnerThatStartsAnotherJobKeepsItsDeadline(t *testing.T) {
+	c := newWorkload(t, "HelmChart")
+	runJob := func(name string, finished time.Time) {
+		job := reader.Ref{Kind: "Job", Name: name}
+		c.revisions[job] = reader.Object{Ref: job, Owner: reader.Ref{Kind: c.kind, Name: c.name}, Created: c.now, Finished: finished}
+		c.reports[job] = latest("1", "CVE-1")
+		c.reconcile()
+	}
+
+	g := NewWithT(t)
+	runJob("install", c.now)
+	firstSeen := c.item("CVE-1").FirstSeenTime
+	c.advance(30 * day)
+	g.Expect(c.states()).To(Equal("WorkloadGone CVE-1=WorkloadGone"))
+
+	runJob("upgrade", time.Time{})
+	c.advance(30 * day)
+	g.Expect(c.outcome()).To(Equal("StillPresent CVE-1"), "one of the Jobs has not finished")
+	g.Expect(c.item("CVE-1").FirstSeenTime).To(Equal(firstSeen))
 }

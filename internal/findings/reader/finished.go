@@ -6,6 +6,7 @@ package reader
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,7 +32,7 @@ func (v View) IsOver(now time.Time) bool {
 }
 
 // readFinishTime returns the time when a workload stopped for good, or the zero time. pods are its reported Pods.
-func (r Reader) readFinishTime(ctx context.Context, v *View, pods []string) (time.Time, error) {
+func (r Reader) readFinishTime(ctx context.Context, v *View, revisions []revision, pods []string) (time.Time, error) {
 	workload := Ref{v.id.Kind, v.id.Name}
 	_, isBuiltIn := findings.WorkloadKinds[workload.Kind]
 	switch {
@@ -40,13 +41,20 @@ func (r Reader) readFinishTime(ctx context.Context, v *View, pods []string) (tim
 		return job.Finished, err
 	case workload.Kind == PodKind:
 		pods = append(pods, workload.Name)
-	case isBuiltIn, v.HasRevisions(): // a CronJob, or KEDA's ScaledJob, starts further Jobs
-		return time.Time{}, nil
-	case v.HasOwnEntries():
+	case isBuiltIn, startsFurtherJobs(workload.Kind), v.HasOwnEntries():
 		return time.Time{}, nil
 	}
 
 	var last time.Time
+	for _, revision := range revisions {
+		if revision.Finished.IsZero() { // only Jobs finish
+			return time.Time{}, nil
+		}
+		if revision.Finished.After(last) {
+			last = revision.Finished
+		}
+	}
+
 	for _, pod := range pods {
 		finished, err := r.Cluster.PodFinishTime(ctx, v.id.Namespace, pod)
 		if err != nil || finished.IsZero() {
@@ -57,6 +65,12 @@ func (r Reader) readFinishTime(ctx context.Context, v *View, pods []string) (tim
 		}
 	}
 	return last, nil
+}
+
+// startsFurtherJobs reports whether a kind is known to run again, as OpenKruise's AdvancedCronJob and KEDA's ScaledJob do. If another
+// owner starts a Job after its end, its Finding recurs.
+func startsFurtherJobs(kind string) bool {
+	return strings.HasSuffix(kind, "CronJob") || kind == "ScaledJob"
 }
 
 // FinishTime returns the time when a Pod succeeded or failed, or the zero time. An evicted Pod can lack the times of its containers.

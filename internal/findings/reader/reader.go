@@ -128,7 +128,7 @@ func (r Reader) Read(ctx context.Context, reportType findings.ReportType, id fin
 		err = r.addRevisionReports(ctx, &v, reportType, revisions)
 	}
 	if err == nil {
-		err = r.addPodReports(ctx, &v, reportType)
+		err = r.addPodReports(ctx, &v, reportType, revisions)
 	}
 	v.merge(reportType)
 	return v, err
@@ -252,7 +252,7 @@ func missingReport(reportType findings.ReportType, resource Ref) *Gap {
 }
 
 // addPodReports adds the reports about the workload's pods, and notes whether the workload has finished.
-func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.ReportType) error {
+func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.ReportType, revisions []revision) error {
 	pods, err := r.Cluster.ReportedPods(ctx, reportType, v.id.Namespace, maps.Keys(v.controllers))
 	if err != nil {
 		return err
@@ -286,7 +286,7 @@ func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.
 	// Pod names can be random, and must not decide which repository the Finding names.
 	slices.SortStableFunc(v.parts[first:], func(a, b findings.Report) int { return cmp.Compare(a.Artifact.Repository, b.Artifact.Repository) })
 
-	v.finished, err = r.readFinishTime(ctx, v, existing)
+	v.finished, err = r.readFinishTime(ctx, v, revisions, existing)
 	return err
 }
 

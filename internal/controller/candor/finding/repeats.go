@@ -33,7 +33,8 @@ type runKey struct {
 
 // runKeyOf returns false if no other Finding can stand for f.
 func runKeyOf(f *candorv1alpha1.Finding) (runKey, bool) {
-	evidence, end := f.Spec.Evidence, f.Spec.Tracking.End
+	evidence := f.Spec.Evidence
+	end := f.Spec.Tracking.End
 	switch {
 	case !history.IsRun(&f.Spec), f.Status.VerificationOutcome != f.Spec.Observed:
 		return runKey{}, false
