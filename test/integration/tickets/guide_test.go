@@ -274,6 +274,14 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	Eventually(in.jira.Issues).Should(ConsistOf(ticket("payments", And(both, ContainSubstring("Same upgrades"))), ticket("search", both)))
 	Eventually(in.channel("search")).Should(HaveExactElements(Not(BeEmpty()), And(ContainSubstring("CVE-2031-0002"), Not(ContainSubstring("checkout")))))
 
+	// Alertmanager remembers only the resolved alerts of its last notification. If it has split the changes between two notifications, the
+	// next routine delivery makes it write the same ticket once more. That write is not the restart's.
+	By("resending the alerts")
+	in.waitUntilQuiet()
+	quiet := clock.RealClock{}.Now()
+	in.clock.Step(6 * time.Minute)
+	Eventually(in.alerts).Should(HaveEach(HaveField("UpdatedAt", BeTemporally(">", quiet))))
+
 	By("changing nothing after a restart")
 	in.waitUntilQuiet()
 	tickets := in.jira.Issues()
