@@ -28,7 +28,7 @@ start_registry() {
   docker network connect kind "$registry"
   # Trivy runs in a pod, where localhost is not the registry.
   images_for_pods=$(docker inspect --format '{{.NetworkSettings.Networks.kind.IPAddress}}' "$registry"):5000
-  local dir node
+  local dir node nodes
   nodes=$("$KIND" get nodes --name "$cluster")
   for node in $nodes; do
     for dir in /etc/containerd/certs.d/{"$images","$images_for_pods"}; do

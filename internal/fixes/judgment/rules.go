@@ -120,7 +120,7 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it")),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
 	{
-		Effect:  Forbid, // a later version of Candor has stored a value that no other rule has
+		Effect:  Forbid, // another version of Candor has stored a value that no other rule has
 		applies: func(r *Row) bool { return r.record.Caveat.IsDefect() || r.hasUnknownObjection },
 		step:    phrase(doNotMerge, ", for the reason in the ImageUpdate's status.pullRequest"),
 	},

@@ -122,7 +122,7 @@ func (r *Row) read() *Row {
 	r.isOutdated = r.stored.Objection == "" || !isForSameImage || r.findRank() < rank
 	r.hasUnknownObjection = rank < 0
 
-	needsGraverWarning := r.findRank() < rank
+	needsGraverWarning := r.findRank() < rank // the rules read both fields, so the rank can have changed
 	if needsGraverWarning || r.hasUnknownObjection {
 		return r.decide()
 	}
