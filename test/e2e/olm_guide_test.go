@@ -139,9 +139,12 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		Eventually(kubectl).WithContext(ctx).WithTimeout(scanTimeout).WithArguments("-n", team, "get", "findings", "-o",
 			"jsonpath={.items[*].status.deadlines}").ShouldNot(BeEmpty(), "setup.yaml sets deadlines")
 
-		waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
+		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1 in "+basePath)))
 		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
+		// Chat has announced the update before it had a pull request. The link follows only because the exploit is new.
+		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(scanTimeout).WithPolling(2 * time.Second).Should(
+			ContainSubstring(update.Status.PullRequest.URL))
 		Eventually(installationProblem).WithContext(ctx).WithArguments(reader.namespace, policy).WithPolling(2 * time.Second).Should(BeEmpty())
 		return team
 	}

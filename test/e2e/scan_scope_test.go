@@ -30,7 +30,7 @@ var _ = Describe("An exploit whose fix is beyond the scope", Label("trivy"), fun
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
 		gitHost := "http://" + exposeToPods(strings.TrimPrefix(server.URL, "http://"))
 		install(ctx, "CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s")
-		createExploitData(ctx, system, "CVE-2098-1001")
+		createExploitData(ctx, system, "CVE-2098-1001", "2024-01-01")
 		kubectl(ctx, "-n", system, "delete", "pod", managerPod(ctx).Name) // the kubelet can take a minute to mount the catalog
 		waitUntilAvailable(ctx)
 

@@ -27,11 +27,11 @@ func installPlugin(ctx context.Context) {
 }
 
 // createExploitData creates the files that prepareSetup refers to. They list one CVE.
-func createExploitData(ctx context.Context, namespace, id string) {
+func createExploitData(ctx context.Context, namespace, id, dateAdded string) {
 	GinkgoHelper()
 	today := time.Now().UTC().Format(time.RFC3339)
 	kubectl(ctx, "-n", namespace, "create", "configmap", "candor-exploit-data",
-		`--from-literal=kev.json={"dateReleased": "`+today+`", "vulnerabilities": [{"cveID": "`+id+`", "dateAdded": "2024-01-01"}]}`,
+		`--from-literal=kev.json={"dateReleased": "`+today+`", "vulnerabilities": [{"cveID": "`+id+`", "dateAdded": "`+dateAdded+`"}]}`,
 		"--from-literal=epss.csv=#model_version:v1,score_date:"+today+"\ncve,epss,percentile\n"+id+",0.9,0.99\n")
 }
 
@@ -43,7 +43,7 @@ func (r *guideReader) prepareSetup(ctx context.Context, exploitedID string) {
 	r.edit("config/samples/setup.yaml",
 		"url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json", "file: kev.json",
 		"url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz", "file: epss.csv")
-	createExploitData(ctx, r.namespace, exploitedID)
+	createExploitData(ctx, r.namespace, exploitedID, time.Now().UTC().Format(time.DateOnly))
 
 	// The shorter window only saves time.
 	changeSettings(ctx, r.namespace, "CANDOR_REGISTRY_ALLOW_CIDRS: "+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS: "+privateNetworks,
