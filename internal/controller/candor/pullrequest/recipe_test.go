@@ -6,9 +6,14 @@ package pullrequest
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -91,4 +96,55 @@ func TestTheRecipeMergesOnlyTheJudgedCommitAfterItsChecks(t *testing.T) {
 	f.Expect(runRecipe(t, s, triage.NewUpdateRow(web))).To(HavePrefix("Merged"))
 	f.Expect(repository.File("main", "web.yaml")).To(ContainSubstring("web:1.0.5"))
 	f.Expect(repository.File("main", "db.yaml")).To(Equal(files["db.yaml"]))
+}
+
+// The real Gitea is busy only for a moment after a merge, so this test uses a server with fixed answers.
+func TestTheRecipeRetriesOnlyWhileGiteaChecksForConflicts(t *testing.T) {
+	needs.Program(t, "jq")
+	needs.Program(t, "curl")
+	g := NewWithT(t)
+
+	programs := t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(programs, "sleep"), []byte("#!/bin/sh\n"), 0o700)).To(Succeed())
+	t.Setenv("PATH", programs+string(os.PathListSeparator)+os.Getenv("PATH"))
+
+	const busy = "Please try again later"
+	pulls := []struct {
+		refusal                string
+		refusals, wantAttempts int32
+		want                   string
+	}{
+		{"", 0, 1, "Merged"},
+		{busy, 2, 3, "Merged"},
+		{"head out of date", 1, 1, "Did not merge"},
+		{busy, 100, 30, "Did not merge"},
+		{busy, 1, 2, "Merged"},
+	}
+
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /api/v1/repos/shop/deploy/commits/judged/status", func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write([]byte(`{"state": "success"}`))
+	})
+	server := httptest.NewServer(mux)
+	defer server.Close()
+
+	attempts := make([]atomic.Int32, len(pulls))
+	rows := make([]*triage.UpdateRow, len(pulls))
+	for i, pull := range pulls {
+		mux.HandleFunc(fmt.Sprintf("POST /api/v1/repos/shop/deploy/pulls/%d/merge", i+1), func(w http.ResponseWriter, _ *http.Request) {
+			if attempts[i].Add(1) <= pull.refusals {
+				http.Error(w, pull.refusal, http.StatusMethodNotAllowed)
+			}
+		})
+
+		row := fmt.Appendf(nil, `{"pullRequest": "%s/shop/deploy/pulls/%d", "state": "ReadyToMerge", "commit": "judged",
+			"updateType": "Patch", "verified": true, "removed": {"exploited": 1}}`, server.URL, i+1)
+		g.Expect(json.Unmarshal(row, &rows[i])).To(Succeed())
+	}
+
+	output := runRecipe(t, &gitea.Server{URL: server.URL, Token: "token"}, rows...)
+	for i, pull := range pulls {
+		g.Expect(output).To(ContainSubstring(pull.want + " " + rows[i].PullRequest))
+		g.Expect(attempts[i].Load()).To(Equal(pull.wantAttempts), rows[i].PullRequest)
+	}
 }
