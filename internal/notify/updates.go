@@ -118,7 +118,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			continue
 		case isChat && step.AwaitsRollout: // the digest has it if the rollout needs a person
 			continue
-		case isDeclined && link == "":
+		case isDeclined && !lacksLink(link, r.Updates, r.key):
 			continue
 		case isChat && isBeingReplaced(u, step):
 			plan.checkWithin(max(r.GroupingDelay, changingRecheck))

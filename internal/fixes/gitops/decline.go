@@ -18,6 +18,9 @@ import (
 // maxDeclinedVersions is the number of declines that an OperatingPolicy can store.
 const maxDeclinedVersions = 1000
 
+// maxStoredURL is the limit for the link in each of them.
+const maxStoredURL = 256
+
 // declineOf returns the item of declinedTags for a version. If the tag stays, a user declines only one of its builds.
 func declineOf(u *candorv1alpha1.ImageUpdate, version, digest string) string {
 	if version == u.Spec.Image.Tag && imageupdate.KindOf(u) != candorv1alpha1.SearchChart {
@@ -46,6 +49,38 @@ func Reverted(u *candorv1alpha1.ImageUpdate, r Record) Record {
 	return r
 }
 
+// ListDeclineLinks returns the value for declinedPullRequests, including the record's own pull request if that is declined.
+func ListDeclineLinks(r Record) []imageupdate.Decline {
+	var links []imageupdate.Decline
+	for _, version := range r.DeclinedTags {
+		if d := imageupdate.FindDecline(&r, version); d.URL != "" {
+			links = append(links, d)
+		}
+	}
+	return links
+}
+
+// withDecline adds a decline to a record. A version that has a link keeps it.
+func withDecline(r Record, d imageupdate.Decline) Record {
+	r.DeclinedTags = withTag(r.DeclinedTags, d.Version)
+	if d.URL != "" && imageupdate.FindDecline(&r, d.Version).URL == "" {
+		r.DeclinedPullRequests = append(ListDeclineLinks(r), d)
+	}
+	return r
+}
+
+// ObserveWatched records the link for one of the WatchedTags, which earlier versions did not store. pull can be nil.
+func ObserveWatched(r Record, pull *forge.PullRequest, declined string) Record {
+	switch {
+	case pull == nil, pull.State == forge.Open:
+		return r
+	case pull.State == forge.Closed && IsClosedBody(pull.Body): // the user has declined another one
+		return r
+	default:
+		return withDecline(r, imageupdate.Decline{Version: declined, URL: URL(pull), Reverted: pull.State == forge.Merged})
+	}
+}
+
 // WatchedTags returns the most recent declines, apart from that of the record's own pull request. A user can reopen their pull requests.
 func WatchedTags(r Record) []string {
 	const maxWatched = 3
@@ -68,8 +103,8 @@ func IsWorthAdopting(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRe
 // InheritDeclines adds the candidates that a user has declined for the record's value in Git, with any running image or namespace.
 func InheritDeclines(u *candorv1alpha1.ImageUpdate, r Record, stored []candorv1alpha1.DeclinedVersion) Record {
 	for _, c := range listCandidates(u) {
-		if version := declineOf(u, c.Version(), c.Digest); hasDecline(stored, r.PlaceHash, version) {
-			r.DeclinedTags = withTag(r.DeclinedTags, version)
+		if i := indexDecline(stored, r.PlaceHash, declineOf(u, c.Version(), c.Digest)); i >= 0 {
+			r = withDecline(r, imageupdate.Decline{Version: stored[i].Version, URL: stored[i].URL, Reverted: stored[i].Reverted})
 		}
 	}
 	if r.IsOpen() || r.State == candorv1alpha1.PullRequestPaused || r.State == candorv1alpha1.PullRequestMerged { // a user has reopened it
@@ -81,11 +116,24 @@ func InheritDeclines(u *candorv1alpha1.ImageUpdate, r Record, stored []candorv1a
 // StoreDeclines returns the OperatingPolicy's status.declinedVersions with a record's declines. A reopening removes none: that pull request
 // is either closed again or merged, and a merged version is needed again only after a revert.
 func StoreDeclines(stored []candorv1alpha1.DeclinedVersion, namespace string, r Record) []candorv1alpha1.DeclinedVersion {
+	if r.PlaceHash == "" {
+		return stored
+	}
+
 	for _, version := range r.DeclinedTags {
-		if r.PlaceHash == "" || hasDecline(stored, r.PlaceHash, version) {
-			continue
+		item := candorv1alpha1.DeclinedVersion{Namespace: namespace, PlaceHash: r.PlaceHash, Version: version}
+		if d := imageupdate.FindDecline(&r, version); len(d.URL) <= maxStoredURL {
+			item.URL = d.URL
+			item.Reverted = d.Reverted
 		}
-		stored = append(slices.Clip(stored), candorv1alpha1.DeclinedVersion{Namespace: namespace, PlaceHash: r.PlaceHash, Version: version})
+
+		switch i := indexDecline(stored, r.PlaceHash, version); {
+		case i < 0:
+			stored = append(slices.Clip(stored), item)
+		case stored[i].URL == "" && item.URL != "":
+			stored = slices.Clone(stored)
+			stored[i] = item
+		}
 		if len(stored) > maxDeclinedVersions {
 			stored = evictDecline(stored)
 		}
@@ -104,8 +152,8 @@ func evictDecline(stored []candorv1alpha1.DeclinedVersion) []candorv1alpha1.Decl
 	return slices.Delete(stored, i, i+1)
 }
 
-func hasDecline(stored []candorv1alpha1.DeclinedVersion, placeHash, version string) bool {
-	return slices.ContainsFunc(stored, func(d candorv1alpha1.DeclinedVersion) bool { return d.PlaceHash == placeHash && d.Version == version })
+func indexDecline(stored []candorv1alpha1.DeclinedVersion, placeHash, version string) int {
+	return slices.IndexFunc(stored, func(d candorv1alpha1.DeclinedVersion) bool { return d.PlaceHash == placeHash && d.Version == version })
 }
 
 // otherDeclines returns the declines that do not concern the record's own pull request.

@@ -271,8 +271,7 @@ func DeclineOther(u *candorv1alpha1.ImageUpdate, r Record, closed Other) Record 
 		return r
 	}
 	r.PlaceHash = closed.PlaceHash
-	r.DeclinedTags = withTag(r.DeclinedTags, declineOf(u, closed.Version, closed.Digest))
-	return r
+	return withDecline(r, imageupdate.Decline{Version: declineOf(u, closed.Version, closed.Digest), URL: closed.URL})
 }
 
 // nextForExternal recommends an external pull request for as long as it is the fix.

@@ -320,7 +320,7 @@ func (f Facts) nextForProposal() Decision {
 	case f.hasFix():
 		return Decision{Action: Link}
 	case f.Record.Declines(f.proposal()):
-		return f.report(candorv1alpha1.ReasonPullRequestDeclined, describeDecline(f.Update, f.Record))
+		return f.report(candorv1alpha1.ReasonPullRequestDeclined, imageupdate.DescribeDecline(&f.Record, f.proposal()))
 	case f.lacksDrafts():
 		return f.report(candorv1alpha1.ReasonDraftNotSupported, f.explainDrafts())
 	case f.hasUnusablePrefix():

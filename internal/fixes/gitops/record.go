@@ -25,7 +25,7 @@ type Record = candorv1alpha1.PullRequestStatus
 func Forget(r Record) Record {
 	kept := Record{
 		DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Others: r.Others, Judgments: r.Judgments,
-		Rendering: r.Rendering, Wait: r.Wait,
+		DeclinedPullRequests: ListDeclineLinks(r), Rendering: r.Rendering, Wait: r.Wait,
 	}
 	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported || len(r.Others) > 0 {
 		kept.RepositoryHash, kept.PlaceHash = r.RepositoryHash, r.PlaceHash
@@ -44,7 +44,7 @@ func InRepository(r Record, repositoryHash, url string) Record {
 	case r.RepositoryHash == "":
 		return Forget(r)
 	case url != "" && r.Repository == url: // only the branch has changed
-		return Record{DeclinedTags: r.DeclinedTags, Rendering: r.Rendering, Wait: r.Wait}
+		return Record{DeclinedTags: r.DeclinedTags, DeclinedPullRequests: ListDeclineLinks(r), Rendering: r.Rendering, Wait: r.Wait}
 	default:
 		return Record{Rendering: r.Rendering, Wait: r.Wait}
 	}

@@ -137,22 +137,6 @@ func (f Facts) reportWait() Decision {
 	return Decision{Action: Report, Result: result}
 }
 
-// describeDecline also gives the way back, because a routine update can later become the fix for an exploit.
-func describeDecline(u *candorv1alpha1.ImageUpdate, r Record) string {
-	const format = "A user %s the pull request for %s, so Candor does not propose this version again. To take the update after all, %s."
-	version := declineOf(u, u.Status.Offer().Version(), u.Status.Offer().Digest)
-	isRecorded := version == declineOf(u, r.Tag, r.Digest)
-
-	switch {
-	case isRecorded && r.State == candorv1alpha1.PullRequestReverted:
-		return fmt.Sprintf(format, "reverted", version, "apply "+r.URL+" again")
-	case isRecorded && r.State == candorv1alpha1.PullRequestDeclined:
-		return fmt.Sprintf(format, "closed", version, "reopen "+r.URL+" and merge it")
-	default:
-		return fmt.Sprintf(format, "closed or reverted", version, "reopen that pull request, or set the version yourself")
-	}
-}
-
 func (f Facts) reportRefusedEdit() Decision {
 	if f.proposal().Chart != nil && f.Edit.Outcome == manifest.NotEditable {
 		return f.report(candorv1alpha1.ReasonChartVersionNotEditable, f.Edit.Message)

@@ -46,6 +46,11 @@ func ProposalPriority(u *candorv1alpha1.ImageUpdate, now time.Time) Priority {
 	}
 }
 
+// RemovesNewExploit reports whether a candidate removes a new exploit. c can be nil.
+func RemovesNewExploit(c *candorv1alpha1.Candidate, now time.Time) bool {
+	return c != nil && priorityOf(c.Urgency, now) == PriorityNewExploit
+}
+
 // AwaitsFixForNewExploit reports whether u's image has a new exploit, and no proposal that removes all of its fixable exploits. The
 // catalog often adds several IDs for one product.
 func AwaitsFixForNewExploit(u *candorv1alpha1.ImageUpdate, now time.Time) bool {

@@ -20,9 +20,7 @@ func findAwaited(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 // stepOfMinimumAge is for the result of findAwaited, if no pull request is open.
 func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Step {
 	if u.Status.PullRequest.Declines(c) {
-		return Step{
-			State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request.", Candidate: c,
-		}
+		return stepOfDecline(u, c)
 	}
 	return Step{
 		State: Waiting, Reason: candorv1alpha1.ReasonTooNew, Message: imageupdate.DescribeWait(c), WaitUntil: imageupdate.WaitsUntil(c), Candidate: c,

@@ -4,27 +4,57 @@
 package nextstep
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-func TestAWaitingUpdateNamesADeclinedVersionThatRemovesAnExploit(t *testing.T) {
-	u := &candorv1alpha1.ImageUpdate{}
-	u.Status.Candidates = []candorv1alpha1.Candidate{
-		{Tag: "1.0.1", Verdict: candorv1alpha1.VerdictBetter, Removed: &candorv1alpha1.VulnerabilitySet{Total: 1}},
-		{Tag: "1.0.2", Verdict: candorv1alpha1.VerdictBetter, Removed: &candorv1alpha1.VulnerabilitySet{Total: 2}},
-	}
-	u.Status.Proposal = &u.Status.Candidates[0]
-	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
-		DeclinedTags: []string{"1.0.2"}, Wait: &candorv1alpha1.PullRequestWait{Reason: candorv1alpha1.WaitBudget},
-	}
+func TestEachStepLinksADeclinedFixForAnExploit(t *testing.T) {
+	const (
+		fix    = "{tag: v3, digest: 'sha256:3', verdict: Better, removed: {total: 2, exploited: 1}}"
+		weaker = "{tag: v2, verdict: Better, removed: {total: 1}}"
+		equal  = "{tag: v2, verdict: Better, removed: {total: 1, exploited: 1}}"
 
-	g := NewWithT(t)
-	g.Expect(Of(u).Message).NotTo(ContainSubstring("1.0.2"))
+		closed = "declinedTags: [v3], declinedPullRequests: [{version: v3, url: pull/3}], "
+		open   = "state: Open, url: pull/2, tag: v2, "
+		budget = "wait: {reason: Budget}"
+		reopen = "reopen pull/3 and merge it"
+	)
 
-	u.Status.Candidates[1].Removed.Exploited = 1
-	g.Expect(Of(u).Message).To(MatchRegexp("1.0.2 .* reopening"))
+	for name, test := range map[string]struct {
+		offer, record, advice string
+		count                 int
+	}{
+		"it is the offer":              {fix, closed, reopen, 1},
+		"a weaker one is on offer":     {weaker, closed, reopen, 1},
+		"a weaker one waits":           {weaker, closed + budget, reopen, 1},
+		"a weaker one is open":         {weaker, closed + open, reopen, 1},
+		"a weaker one has a conflict":  {weaker, closed + open + "caveat: Conflicting", reopen, 1},
+		"a weaker replacement waits":   {weaker, closed + open + budget, reopen, 1},
+		"only the record has the link": {weaker, "declinedTags: [v3], state: Declined, tag: v3, url: pull/3", reopen, 1},
+		"its digest is declined":       {weaker, strings.ReplaceAll(closed, "v3", "'sha256:3'"), reopen, 1},
+		"it was reverted":              {weaker, closed + "state: Reverted, tag: v3, url: pull/3", "apply pull/3 again", 1},
+		"the link is unknown":          {weaker, open + "declinedTags: [v3]", "reopen its pull request", 1},
+		"the offer is as good":         {equal, closed, "reopen", 0},
+	} {
+		g := NewWithT(t)
+		u := &candorv1alpha1.ImageUpdate{}
+		status := fmt.Sprintf("{proposal: %s, candidates: [%[1]s, %s], pullRequest: {%s}}", test.offer, fix, test.record)
+		g.Expect(yaml.UnmarshalStrict([]byte(status), &u.Status)).To(Succeed(), name)
+
+		step := Of(u)
+		g.Expect(strings.Count(step.Message, test.advice)).To(Equal(test.count), name)
+		g.Expect(strings.Count(step.Details(), test.advice)).To(Equal(test.count), name)
+
+		if test.offer != fix {
+			leftOver := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(u), IDs: []string{"CVE-2026-1"}}}
+			leftOver.Urgency.Worst.IsExploited = true
+			g.Expect(strings.Count(leftOver.DescribeLeftOver(), test.advice)).To(Equal(test.count), name)
+		}
+	}
 }

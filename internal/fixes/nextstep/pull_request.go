@@ -67,7 +67,6 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 		step = stepOfJudgment(j, lead)
 	default:
 		step = stepOfJudgment(j, lead).withWarning(u)
-		step.Message = join(step.Message, describeDeclinedFix(u))
 	}
 
 	if lead.IsWarning || pr.Caveat.IsDefect() {
@@ -76,20 +75,6 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	step.PullRequest = pr.URL
 	step.IsExternal = pr.External
 	return step
-}
-
-// describeDeclinedFix returns a sentence if u's offer leaves an exploit that a declined version removes, and otherwise an empty string.
-func describeDeclinedFix(u *candorv1alpha1.ImageUpdate) string {
-	countExploits := func(c *candorv1alpha1.Candidate) int32 {
-		return cmp.Or(c.Removed, &candorv1alpha1.VulnerabilitySet{}).Exploited
-	}
-
-	for _, c := range u.Status.Candidates {
-		if c.Verdict.IsGain() && u.Status.PullRequest.Declines(&c) && countExploits(&c) > countExploits(u.Status.Offer()) {
-			return "The declined version " + c.Version() + " removes more exploited vulnerabilities, so consider reopening its pull request instead."
-		}
-	}
-	return ""
 }
 
 var statesByEffect = map[judgment.Effect]State{judgment.Allow: Ready, judgment.Wait: Waiting}

@@ -94,6 +94,8 @@ type Step struct {
 	interim *candorv1alpha1.Advice
 	// merged is the URL of the pull request that awaits its rollout. It can be empty.
 	merged string
+	// declinedFix is the sentence of the Message about a declined version that removes more exploits. It can be empty.
+	declinedFix string
 	// statesTime is true if the Lead or the Message states WaitUntil.
 	statesTime bool
 	// isLeadEnough is true if the rest of the Message only adds details to the Lead. Otherwise, afterLead has that rest.
@@ -129,7 +131,12 @@ func Of(u *candorv1alpha1.ImageUpdate) Step {
 	if step.Lead.URL != "" && !step.isLeadEnough {
 		step.afterLead = step.Message
 	}
-	step.Message = join(step.Lead.String(), step.Message)
+
+	if step.Candidate != nil {
+		step.declinedFix = imageupdate.DescribeDeclinedFix(&u.Status, step.Candidate)
+	}
+	step.afterLead = join(step.afterLead, step.declinedFix)
+	step.Message = join(step.Lead.String(), step.Message, step.declinedFix)
 	return step
 }
 
@@ -143,7 +150,6 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 		step = stepOfMinimumAge(u, awaited)
 	case offer != nil:
 		step = stepOfOffer(u)
-		step.Message = join(step.Message, describeDeclinedFix(u))
 	case AwaitsRollout(u):
 		step = stepOfRollout(u)
 	default:
@@ -172,10 +178,10 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	needsRestart := advice != nil && advice.Action == candorv1alpha1.AdviceRestart
 	isForbidden := advice != nil && judgment.RuleFor(u, offer).Effect == judgment.Forbid
 	switch {
+	case pr.Declines(offer) && !isInGit:
+		return stepOfDecline(u, offer)
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		return stepOfCondition(Declined, condition)
-	case pr.Declines(offer) && !isInGit:
-		return Step{State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request."}
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
 	case needsRestart, isForbidden, imageupdate.IsManagedByOLM(u), opensNoPullRequests && advice != nil:
@@ -197,6 +203,23 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	default:
 		return stepOfGit(u, pr, condition)
 	}
+}
+
+// stepOfDecline prefers the stored link to the condition, whose message can be older.
+func stepOfDecline(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Step {
+	pr := u.Status.PullRequest
+	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
+
+	step := Step{State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Candidate: c}
+	switch {
+	case imageupdate.DeclineFor(pr, c).URL != "":
+		step.Message = imageupdate.DescribeDecline(pr, c)
+	case condition.Reason == step.Reason:
+		step.Message = condition.Message
+	default:
+		step.Message = "A user closed or reverted the pull request."
+	}
+	return step
 }
 
 func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step {

@@ -141,6 +141,8 @@ func (t *Task) DescribeLeftOver() string {
 	switch {
 	case !t.isLeftOver():
 		return ""
+	case t.Kind == Rebuild && t.Urgency.Worst.IsExploited:
+		return join(t.nameLeftOver(), t.Update.declinedFix, t.Update.Later)
 	case t.Kind == Rebuild:
 		return join(t.nameLeftOver(), t.Update.Later)
 	default:

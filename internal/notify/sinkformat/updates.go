@@ -52,7 +52,7 @@ func (m Message) describeUpdates(maxItems int) []section {
 	for _, group := range groups[:min(len(groups), maxItems)] {
 		u := group[0]
 		step := causes.Shorten(u.Step, path.Base(u.Image.Repository))
-		if step.Reason == candorv1alpha1.ReasonProposed { // the first check in Git may be only seconds away
+		if step.Reason == candorv1alpha1.ReasonProposed && u.LinkKey == "" { // the first check in Git may be only seconds away
 			step.Message = ""
 		}
 

@@ -78,7 +78,7 @@ func (c *check) checkOtherBranches(ctx context.Context) error {
 }
 
 // findReopened searches for an open pull request whose tag was declined. It also returns to a closed one that has become the fix for an
-// exploit, so that the next step can link it.
+// exploit, so that even an idle check notices its reopening.
 func (c *check) findReopened(ctx context.Context) error {
 	c.hasSearchedReopened = true
 	for _, declined := range gitops.WatchedTags(c.record) {
@@ -88,10 +88,13 @@ func (c *check) findReopened(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+
+		c.record = gitops.ObserveWatched(c.record, pull, declined)
 		if pull != nil && gitops.IsWorthAdopting(c.update, c.record, pull, declined) {
 			c.reopened = &gitops.Record{
 				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
 				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]), Verified: c.edit.IsVerified,
+				DeclinedPullRequests: gitops.ListDeclineLinks(c.record),
 			}
 			return nil
 		}

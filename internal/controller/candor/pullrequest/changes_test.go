@@ -136,7 +136,7 @@ func TestADeclinedVersionThatRemovesAnExploitHasTheAdviceToReopenIt(t *testing.T
 
 	f.judge(u, urgent("1.0.6"), better("1.0.5", 0))
 	f.expect(u, 0, "PullRequestOpen")
-	f.Expect(nextstep.Of(u).Message).To(ContainSubstring("declined version 1.0.6"))
+	f.Expect(nextstep.Of(u).Message).To(MatchRegexp(`declined version 1.0.6.* reopen \S+/pull/1 `))
 
 	f.git.Close(2)
 	f.expect(u, poll, "PullRequestDeclined")
@@ -148,4 +148,20 @@ func TestADeclinedVersionThatRemovesAnExploitHasTheAdviceToReopenIt(t *testing.T
 	f.git.Reopen(1)
 	f.settle(poll, u)
 	f.expectReady(u, 1)
+}
+
+func TestAnotherToolsDeclinedFixKeepsItsLinkAtNoCost(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.0.6")
+	u := f.addSearched("shop", "web", better("1.0.6", 0), better("1.0.5", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	f.git.Close(1)
+	f.expect(u, poll, "PullRequestDeclined")
+
+	f.judge(u, urgent("1.0.6"), better("1.0.5", 0))
+	f.settle(0, u)
+	f.settle(day, u)
+	f.expectStates("closed", "open")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
+	f.Expect(nextstep.Of(u).Message).To(MatchRegexp(`reopen \S+/pull/1 `))
 }
