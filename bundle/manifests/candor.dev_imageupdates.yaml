@@ -1993,6 +1993,34 @@ spec:
                       first saw the pull request.
                     maxLength: 64
                     type: string
+                  declinedPullRequests:
+                    description: declinedPullRequests has the pull request for each
+                      item of declinedTags, if Candor knows it.
+                    items:
+                      description: DeclinedPullRequest is a pull request that a user
+                        has closed or reverted.
+                      properties:
+                        reverted:
+                          description: reverted is true if the pull request was merged,
+                            and a user has reverted its change.
+                          type: boolean
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                        version:
+                          description: version is an item of declinedTags.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                      required:
+                      - url
+                      - version
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
                   declinedTags:
                     description: |-
                       declinedTags lists the tags whose pull requests a user closed or reverted, including those from other tools. Candor does not propose

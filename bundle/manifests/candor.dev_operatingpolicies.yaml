@@ -583,6 +583,15 @@ spec:
                       maxLength: 64
                       minLength: 1
                       type: string
+                    reverted:
+                      description: reverted is true if the pull request was merged,
+                        and a user has reverted its change.
+                      type: boolean
+                    url:
+                      description: url is the address of the pull request. This field
+                        is unset if the address is unknown or too long.
+                      maxLength: 256
+                      type: string
                     version:
                       description: version is a tag, a digest or the version of a
                         chart.

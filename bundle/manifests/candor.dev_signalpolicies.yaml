@@ -453,7 +453,7 @@ spec:
               pullRequestBudget:
                 description: |-
                   pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
-                  If this field is unset, fixes for exploited vulnerabilities have a limit of 2, and none in the week after the KEV catalog added them.
+                  If this field is unset, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests
