@@ -341,7 +341,7 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	DeclinedTags []string `json:"declinedTags,omitempty"`
 
-	// declinedPullRequests has the pull request for each item of declinedTags, if Candor knows it.
+	// declinedPullRequests has the pull request for each item of declinedTags whose address is known.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32

@@ -1994,7 +1994,7 @@ spec:
                     type: string
                   declinedPullRequests:
                     description: declinedPullRequests has the pull request for each
-                      item of declinedTags, if Candor knows it.
+                      item of declinedTags whose address is known.
                     items:
                       description: DeclinedPullRequest is a pull request that a user
                         has closed or reverted.
