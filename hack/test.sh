@@ -49,6 +49,8 @@ select_package() {
 packages= spec_files=
 [ $# -gt 0 ] || packages=$(list_default)
 for package; do
+  package=${package/#$(go list -m)/.} # as in the output of go test
+  [[ $package != [!.]*/... ]] || package=./$package
   select_package "$package" && continue
   echo "PKG=$package matches no package with tests. Use a name such as report, or a path such as ./internal/fixes/..." >&2
   exit 1
@@ -85,5 +87,9 @@ fi
 case ${FOCUS:-} in
 '' | Test*) grep -qv 'no tests to run' "$log" ;;
 *) grep -q 'Ran [1-9][0-9]* of' "$log" ;;
-esac || { echo "No test matches PKG='$*' FOCUS='${FOCUS:-}'. A FOCUS that does not start with Test selects specs, which test-unit omits."; exit 1; }
+esac || {
+  echo "No test matches PKG='$*' FOCUS='${FOCUS:-}'."
+  [[ ${FOCUS:-Test} == Test* ]] || echo "A FOCUS that does not start with Test selects specs, which test-unit omits."
+  exit 1
+}
 [ -z "${SKIP_SCENARIOS:-}" ] || echo 'To also run the scenarios and the tests of the development tools, add ALL=true.'
