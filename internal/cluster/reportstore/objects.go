@@ -150,6 +150,7 @@ func (c *Cluster) Owned(ctx context.Context, namespace string, owner reader.Ref)
 		if err != nil {
 			return nil, fmt.Errorf("listing the %ss owned by %s in namespace %s: %w", kind, owner, namespace, err)
 		}
+		objects = slices.Grow(objects, len(owned))
 		for _, o := range owned {
 			if o := o.(*CachedObject); o.namespace == namespace && o.Object.Owner == owner {
 				objects = append(objects, o.Object)

@@ -119,7 +119,7 @@ func (r Reader) listRevisions(ctx context.Context, namespace string, owner Ref, 
 		return cmp.Or(cmp.Compare(a.Number, b.Number), a.Created.Compare(b.Created), cmp.Compare(a.Name, b.Name))
 	})
 	isRunning := slices.ContainsFunc(owned, func(o Object) bool { return o.HasReplicas })
-	var revisions []revision
+	revisions := make([]revision, 0, len(owned))
 	for i, o := range owned {
 		// After an aborted rollout, the newest ReplicaSet has no replicas and an older one is current. In contrast, Jobs and Knative
 		// Revisions are idle most of the time.
