@@ -48,10 +48,7 @@ func (c *ciSystem) requestsOfRestart() int {
 }
 
 func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
-	days := 365
-	if testing.Short() {
-		days = 60
-	}
+	days := simulatedDays(t, 365, 60)
 
 	c := newBusyNamespace(t)
 	c.maxClosed = 150 // the runs of a month
@@ -105,10 +102,7 @@ func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
 }
 
 func TestTenRunsADayLeaveFewFindingsAndCostARestartNothing(t *testing.T) {
-	days := 125
-	if testing.Short() {
-		days = 9
-	}
+	days := simulatedDays(t, 125, 9)
 
 	c := newBusyNamespace(t)
 	withoutRuns := c.requestsOfRestart()
