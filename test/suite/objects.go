@@ -33,6 +33,9 @@ func (c *Cluster) CreateNamespace(ctx context.Context, name string) {
 	c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
+// maxBulkDeletion is the number of objects that one request deletes. The API server cancels a request after a minute, even on a busy machine.
+const maxBulkDeletion = 500
+
 // DeleteAll deletes all objects of the given kinds in a namespace, removing their finalizers first. For cluster-scoped kinds, pass an empty
 // namespace. Kinds that are not installed are skipped.
 func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
@@ -48,7 +51,12 @@ func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...sche
 		}
 		Expect(err).NotTo(HaveOccurred())
 		for i := range list.Items {
-			c.removeFinalizers(ctx, kind, &list.Items[i])
+			item := &list.Items[i]
+			c.removeFinalizers(ctx, kind, item)
+			if i >= maxBulkDeletion {
+				item.SetGroupVersionKind(kind)
+				Expect(client.IgnoreNotFound(c.Client.Delete(ctx, item))).To(Succeed())
+			}
 		}
 		if len(list.Items) > 0 {
 			Expect(c.Client.DeleteAllOf(ctx, one, in)).To(Succeed())
