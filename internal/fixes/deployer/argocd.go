@@ -119,7 +119,8 @@ func (a Application) HasDiscoveredPlugin(index int) bool {
 
 // DeploysArtifact reports whether the only source is an OCI artifact with manifests. In the spec, such a source looks like a chart.
 func (a Application) DeploysArtifact() bool {
-	sources, tool := a.Spec.AllSources(), a.sourceType(0)
+	sources := a.Spec.AllSources()
+	tool := a.sourceType(0)
 	hasManifests := tool == "Kustomize" || tool == "Directory"
 	return hasManifests && len(sources) == 1 && sources[0].IsChart()
 }
