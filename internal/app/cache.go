@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -76,6 +77,15 @@ func cacheOptions() ctrlcache.Options {
 	return options
 }
 
+// findingLists decodes the lists that make up most of a Finding.
+var findingLists = []*json.Unmarshalers{
+	listwatch.SlicesOf[candorv1alpha1.Entry](),
+	listwatch.SlicesOf[candorv1alpha1.EntryGroup](),
+	listwatch.SlicesOf[candorv1alpha1.SeverityHistory](),
+	listwatch.SlicesOf[candorv1alpha1.UpgradeStep](),
+	listwatch.SlicesOf[candorv1alpha1.UrgentVulnerability](),
+}
+
 // newCache returns the manager's cache. The cache watches Candor's kinds with the listwatch package, which uses less memory than the
 // default informer and continues after an object that cannot be decoded.
 func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, error) {
@@ -88,7 +98,7 @@ func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, err
 			}
 			// Findings are numerous, so shrink each one while the list is still being read. TransformFinding ignores other kinds.
 			resource, _ := meta.UnsafeGuessKindToResource(version.WithKind(kind))
-			source, err := listwatch.New(cfg, options.HTTPClient, resource, listwatch.Typed(object), cache.TransformFinding)
+			source, err := listwatch.New(cfg, options.HTTPClient, resource, listwatch.Typed(object, findingLists...), cache.TransformFinding)
 			if err != nil {
 				return nil, err
 			}

@@ -6,6 +6,7 @@ package listwatch
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -48,20 +49,39 @@ func Unstructured(kind schema.GroupVersionKind, fields []string, adjust ...func(
 	}
 }
 
-// Typed returns a Decode function that decodes each object with Unmarshal.
-func Typed(empty client.Object) Decode {
+// Typed returns a Decode function that decodes each object as Unmarshal does, but with the given unmarshalers too.
+func Typed(empty client.Object, unmarshalers ...*json.Unmarshalers) Decode {
+	options := json.WithUnmarshalers(json.JoinUnmarshalers(skipManagedFields, json.JoinUnmarshalers(unmarshalers...)))
 	return func(d *jsontext.Decoder) (client.Object, error) {
 		data, err := d.ReadValue()
 		if err != nil {
 			return nil, err
 		}
-		return Unmarshal(data, empty)
+		return unmarshal(data, empty, options)
 	}
 }
 
-var withoutManagedFields = json.WithUnmarshalers(json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *[]metav1.ManagedFieldsEntry) error {
+// SlicesOf returns an unmarshaler that allocates each []T once. By default, a slice grows by doubling, which takes two to four times its size.
+func SlicesOf[T any]() *json.Unmarshalers {
+	type buffer []T // another type, so that the unmarshaler does not call itself
+	buffers := sync.Pool{New: func() any { return new(buffer) }}
+
+	return json.UnmarshalFromFunc(func(d *jsontext.Decoder, into *[]T) error {
+		items := buffers.Get().(*buffer)
+		defer buffers.Put(items)
+
+		err := json.UnmarshalDecode(d, items)
+		*into = slices.Clone(*items)
+		clear(*items)
+		return err
+	})
+}
+
+var skipManagedFields = json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *[]metav1.ManagedFieldsEntry) error {
 	return d.SkipValue()
-}))
+})
+
+var withoutManagedFields = json.WithUnmarshalers(skipManagedFields)
 
 func decodeValue(d *jsontext.Decoder, into any) error {
 	return json.UnmarshalDecode(d, into, withoutManagedFields)

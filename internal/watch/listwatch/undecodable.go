@@ -43,10 +43,14 @@ func (e *UndecodableError) kind() string { return e.Object.GetObjectKind().Group
 // Unmarshal decodes data into a copy of empty, and skips metadata.managedFields. If values outside the metadata cannot be decoded, the
 // error is an *UndecodableError.
 func Unmarshal(data []byte, empty client.Object) (client.Object, error) {
+	return unmarshal(data, empty, withoutManagedFields)
+}
+
+func unmarshal(data []byte, empty client.Object, options json.Options) (client.Object, error) {
 	var fields []string
 	for {
 		object := empty.DeepCopyObject().(client.Object)
-		err := json.Unmarshal(data, object, lenient, withoutManagedFields)
+		err := json.Unmarshal(data, object, lenient, options)
 		if err == nil && fields == nil {
 			return object, nil
 		}
