@@ -7,11 +7,13 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -19,6 +21,9 @@ import (
 
 // generatedPodName matches pod names with a random suffix. Unlike the names of StatefulSet pods, these names are never reused.
 var generatedPodName = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
+
+// finishedPods excludes the other phases, because a field selector has no "or".
+var finishedPods = fields.ParseSelectorOrDie("status.phase!=Pending,status.phase!=Running,status.phase!=Unknown")
 
 // knownPod is what a Cluster remembers about a pod. It is zero for a pod that does not exist.
 type knownPod struct {
@@ -82,13 +87,19 @@ func (c *Cluster) ForgetChangedPod(key types.NamespacedName, hasFinished bool) {
 	}
 }
 
-// LoadFinishedPods caches a namespace's finished pods with one list, instead of a request for each.
-func (c *Cluster) LoadFinishedPods(ctx context.Context, namespace string) error {
+// loadFinishedPods caches those of the named pods that have finished. CI can leave thousands, so they share one list.
+func (c *Cluster) loadFinishedPods(ctx context.Context, namespace string, names sets.Set[string]) error {
+	isWanted := func(name string) bool { return names.Has(name) && !c.IsPodCached(namespace, name) }
+	if !slices.ContainsFunc(names.UnsortedList(), isWanted) {
+		return nil
+	}
+
 	remember := func(pods []corev1.Pod) {
 		for i := range pods {
-			c.lookups.Add(client.ObjectKeyFromObject(&pods[i]), newKnownPod(&pods[i]), lookupTTL)
+			if pod := &pods[i]; isWanted(pod.Name) {
+				c.lookups.Add(client.ObjectKeyFromObject(pod), newKnownPod(pod), lookupTTL)
+			}
 		}
 	}
-	notRunning := fields.OneTermNotEqualSelector("status.phase", string(corev1.PodRunning))
-	return c.listPods(ctx, namespace, remember, client.MatchingFieldsSelector{Selector: notRunning})
+	return c.listPods(ctx, namespace, remember, client.MatchingFieldsSelector{Selector: finishedPods})
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -67,6 +68,14 @@ func (c *Cluster) ReportedPods(ctx context.Context, reportType findings.ReportTy
 	return sets.List(names), nil
 }
 
+// PreloadPods spares PodController a request for each finished pod that has a report. ReportedPods does the same by itself.
+func (c *Cluster) PreloadPods(ctx context.Context, reportType findings.ReportType, namespace string) error {
+	index := c.getPodIndex(podIndexKey{reportType.Provider, namespace})
+	index.mu.Lock()
+	defer index.mu.Unlock()
+	return c.startPodIndex(ctx, reportType, namespace, index)
+}
+
 func (c *Cluster) getPodIndex(key podIndexKey) *podIndex {
 	c.podIndexesMu.Lock()
 	defer c.podIndexesMu.Unlock()
@@ -78,21 +87,38 @@ func (c *Cluster) getPodIndex(key podIndexKey) *podIndex {
 	return index.(*podIndex)
 }
 
-func (c *Cluster) updatePodIndex(ctx context.Context, reportType findings.ReportType, namespace string, index *podIndex) error {
-	if !index.isListed {
-		reports, err := c.ListAbout(ctx, reportType, namespace, anyPod)
-		if err != nil {
-			return err
-		}
-		for _, report := range reports {
-			for _, subject := range report.Subjects() {
-				if subject.Kind == reader.PodKind {
-					index.pending.Store(subject.Name, nil)
-				}
+// startPodIndex gives a new index the pods of the existing reports.
+func (c *Cluster) startPodIndex(ctx context.Context, reportType findings.ReportType, namespace string, index *podIndex) error {
+	if index.isListed {
+		return nil
+	}
+	reports, err := c.ListAbout(ctx, reportType, namespace, anyPod)
+	if err != nil {
+		return err
+	}
+
+	names := sets.New[string]()
+	for _, report := range reports {
+		for _, subject := range report.Subjects() {
+			if subject.Kind == reader.PodKind {
+				names.Insert(subject.Name)
+				index.pending.Store(subject.Name, nil)
 			}
 		}
-		index.isListed = true
 	}
+	index.isListed = true
+
+	if err := c.loadFinishedPods(ctx, namespace, names); err != nil && ctx.Err() == nil {
+		logf.FromContext(ctx).Error(err, "Failed to list the finished pods, reading them one by one")
+	}
+	return nil
+}
+
+func (c *Cluster) updatePodIndex(ctx context.Context, reportType findings.ReportType, namespace string, index *podIndex) error {
+	if err := c.startPodIndex(ctx, reportType, namespace, index); err != nil {
+		return err
+	}
+
 	var pods []string
 	for pod := range index.pending.Range {
 		pods = append(pods, pod.(string))

@@ -32,13 +32,19 @@ var _ = Describe("A run that has ended", func() {
 		t.Apply(ctx, job, deleted, reportOn("Job", job.Name), reportOn("Pod", deleted.Name), reportOn("Pod", driver.Name))
 		Eventually(t.Findings).WithContext(ctx).Should(HaveLen(3))
 
+		withoutFindings := NewTeam(ctx)
+		clean := builder.Pod(withoutFindings.Name, "finished", nil, "")
+		withoutFindings.Apply(ctx, clean, builder.VulnerabilityReport(withoutFindings.Name, "Pod", clean.Name, "app", []any{}))
+
 		setStatus := func(o client.Object, format string) {
 			status := fmt.Appendf(nil, `{"status": `+format+`}`, Clock.Now().AddDate(0, 0, -8).UTC().Format(time.RFC3339))
 			Expect(Cluster.Client.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, status))).To(Succeed())
 		}
 		setStatus(job, `{"startTime": %[1]q, "conditions": [{"type": "FailureTarget", "status": "True"},
 			{"type": "Failed", "status": "True", "lastTransitionTime": %[1]q}]}`)
-		setStatus(driver, `{"phase": "Succeeded", "conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": %q}]}`)
+		const succeeded = `{"phase": "Succeeded", "conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": %q}]}`
+		setStatus(driver, succeeded)
+		setStatus(clean, succeeded)
 		t.Delete(ctx, deleted, reportOn("Pod", deleted.Name))
 		Eventually(t.Findings).WithContext(ctx).Should(HaveEach(HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeWorkloadGone)))
 
@@ -47,6 +53,6 @@ var _ = Describe("A run that has ended", func() {
 		RestartManager(ctx)
 		Settle(ctx)
 		Expect(Requests.Requests()[before:]).NotTo(ContainElement(And(
-			HaveField("Namespace", t.Name), HaveField("Name", MatchRegexp("^(failed|deleted|finished)")))))
+			HaveField("Namespace", BeElementOf(t.Name, withoutFindings.Name)), HaveField("Name", MatchRegexp("^(failed|deleted|finished)")))))
 	})
 })

@@ -124,6 +124,28 @@ func TestTenRunsADayLeaveFewFindingsAndCostARestartNothing(t *testing.T) {
 	g.Expect(c.audit.differences).To(BeEmpty())
 }
 
+func TestFinishedPodsThatRemainShareOneList(t *testing.T) {
+	g := NewWithT(t)
+	c := newBusyNamespace(t)
+	readsOfPipeline := func() int {
+		before := c.reads
+		c.runPipeline("git")
+		return c.reads - before
+	}
+	c.runPipeline("git")
+	restartAlone := c.requestsOfRestart()
+	pipelineAlone := readsOfPipeline()
+
+	const kept = 30
+	for i := range kept {
+		c.finish(c.start("TaskRun", fmt.Sprint("kept-", i), "build"))
+	}
+	c.runFor(8 * day)
+
+	g.Expect(readsOfPipeline()).To(BeNumerically("<", pipelineAlone+kept/2), "the cached Pods have expired")
+	g.Expect(c.requestsOfRestart()).To(BeNumerically("<=", restartAlone+1))
+}
+
 func TestChatIsNotToldThatAnUpgradeEndsAStaleRun(t *testing.T) {
 	c := newChannel(t, 0, high)
 	c.changeClusterPolicy(func(spec *candorv1alpha1.ClusterSignalPolicySpec) { spec.Providers = []string{"trivy/config"} })

@@ -139,11 +139,23 @@ func (c *ciSystem) notice(r *ciRun) {
 	c.runFor(15 * time.Minute)
 }
 
-// finish completes a Job, which stays in the cluster with its reports.
+// finish completes a run, which stays in the cluster with its reports.
 func (c *ciSystem) finish(r *ciRun) {
 	r.end = c.clock.Now()
-	c.putJob(reader.Object{Ref: r.workload, Finished: r.end})
+	if r.workload.Kind == "Job" {
+		c.putJob(reader.Object{Ref: r.workload, Finished: r.end})
+	} else {
+		c.finishPod(r)
+	}
 	c.notice(r)
+}
+
+func (c *ciSystem) finishPod(r *ciRun) {
+	key := client.ObjectKey{Namespace: ciNamespace, Name: r.workload.Name}
+	pod := c.api.stored[reflect.TypeFor[corev1.Pod]()][key.String()].(*corev1.Pod)
+	pod.Status.Phase = corev1.PodSucceeded
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, LastTransitionTime: metav1.NewTime(r.end)}}
+	c.manager.reports.Cluster.ForgetChangedPod(key, true)
 }
 
 func (c *ciSystem) remove(r *ciRun) {

@@ -4,6 +4,7 @@
 package history_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -74,6 +76,7 @@ func (s objects) List(_ context.Context, list client.ObjectList, options ...clie
 	for _, key := range slices.Sorted(maps.Keys(stored)) {
 		switch {
 		case applied.Namespace != "" && stored[key].GetNamespace() != applied.Namespace:
+		case isExcludedByPhase(stored[key], applied.FieldSelector):
 		case applied.UnsafeDisableDeepCopy != nil:
 			items = append(items, stored[key])
 		default:
@@ -81,6 +84,14 @@ func (s objects) List(_ context.Context, list client.ObjectList, options ...clie
 		}
 	}
 	return meta.SetList(list, items)
+}
+
+func isExcludedByPhase(o client.Object, selector fields.Selector) bool {
+	pod, isPod := o.(*corev1.Pod)
+	if !isPod || selector == nil {
+		return false
+	}
+	return !selector.Matches(fields.Set{"status.phase": string(cmp.Or(pod.Status.Phase, corev1.PodPending))})
 }
 
 // countingReader counts the requests that bypass the manager's cache.

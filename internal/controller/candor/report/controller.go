@@ -70,8 +70,6 @@ type Reconciler struct {
 	origins sync.Map
 	scans   scanWaits
 	lost    lostHistories
-	// finishedPodsLoaded guards loadFinishedPods.
-	finishedPodsLoaded sync.Once
 	// ownerWatch is nil unless the OperatingPolicy sets spec.ownerLabel.
 	ownerWatch atomic.Pointer[reportstore.LabelWatch]
 }
