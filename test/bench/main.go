@@ -72,7 +72,8 @@ func (s size) includes(step string) bool {
 	}
 	takesMinutes := step == "idle" && s.collectors == 0
 	lacksFixes := step == "catalog" && !s.hasFixes
-	return slices.Contains(s.knownSteps(), step) && !takesMinutes && !lacksFixes
+	lacksSinks := step == "updates" && s.sinks == 0
+	return slices.Contains(s.knownSteps(), step) && !takesMinutes && !lacksFixes && !lacksSinks
 }
 
 func (s size) hasClusterPolicy() bool { return s.includes("database") || s.includes("catalog") }
