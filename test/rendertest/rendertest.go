@@ -36,7 +36,10 @@ var Program = sync.OnceValues(func() (string, error) {
 	for range 2 {
 		var stderr bytes.Buffer
 		command := exec.Command("go", "run", "-exec=echo", "github.com/candor-dev/candor/cmd/"+render.ProgramName)
-		command.Env = append(os.Environ(), "CGO_ENABLED=0") // under the race detector, Go would compile all dependencies again
+		// make test-race enables cgo, with which Go would compile all dependencies again. Other runs have compiled them with their own setting.
+		if os.Getenv("CGO_ENABLED") == "1" {
+			command.Env = append(os.Environ(), "CGO_ENABLED=0")
+		}
 		command.Stderr = &stderr
 		var err error
 		out, err = command.Output()

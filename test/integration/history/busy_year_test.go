@@ -48,7 +48,7 @@ func (c *ciSystem) requestsOfRestart() int {
 }
 
 func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
-	days := simulatedDays(t, 365, 60)
+	days := simulatedDays(365, 60)
 
 	c := newBusyNamespace(t)
 	c.maxClosed = 150 // the runs of a month
@@ -102,7 +102,7 @@ func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
 }
 
 func TestTenRunsADayLeaveFewFindingsAndCostARestartNothing(t *testing.T) {
-	days := simulatedDays(t, 125, 9)
+	days := simulatedDays(125, 9)
 
 	c := newBusyNamespace(t)
 	withoutRuns := c.requestsOfRestart()

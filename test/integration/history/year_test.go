@@ -37,22 +37,15 @@ var (
 	shortDays = flag.Int("short-days", 16, "the length of a year with -short")
 )
 
-// simulatedDays returns the length of a simulation. At their full length, the simulations can exceed the default timeout of go test.
-func simulatedDays(t *testing.T, full, short int) int {
-	t.Helper()
+func simulatedDays(full, short int) int {
 	if testing.Short() {
 		return short
-	}
-
-	const defaultTimeout = "10m0s"
-	if flag.Lookup("test.timeout").Value.String() == defaultTimeout {
-		t.Skip("the simulation needs more time: run make test-long, or add -timeout 30m or -short")
 	}
 	return full
 }
 
 func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
-	days := simulatedDays(t, 365, *shortDays)
+	days := simulatedDays(365, *shortDays)
 	counts, finished := map[string]int{}, uint64(0)
 	for seed := range *seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
