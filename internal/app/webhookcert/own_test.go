@@ -9,6 +9,7 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -222,21 +223,28 @@ func TestErrorsContainARemedy(t *testing.T) {
 }
 
 func TestConcurrentReplicasUseTheSameCertificate(t *testing.T) {
-	g, cluster := NewWithT(t), newFakeCluster()
-	ctx, cancel := context.WithCancel(t.Context())
-	replicas, done := []*Own{cluster.newReplica(), cluster.newReplica()}, make(chan error)
-	recorded := &recorder{}
-	for _, o := range replicas {
-		o.Certificate.OnChange = recorded.record
-		go func() { done <- o.Start(ctx) }()
-	}
-	for _, o := range replicas {
-		g.Eventually(func() error { return o.Certificate.Check(nil) }, "10s").Should(Succeed())
-	}
-	g.Expect(cluster.verifyCertificate(t, replicas[0])).To(Equal(cluster.verifyCertificate(t, replicas[1])))
-	g.Expect(recorded.snapshot()).To(HaveEach(""), "conflicts are not reported")
-	cancel()
-	for range replicas {
-		g.Eventually(done).Should(Receive(Succeed()))
-	}
+	synctest.Test(t, func(t *testing.T) {
+		g, cluster := NewWithT(t), newFakeCluster()
+		ctx, cancel := context.WithCancel(t.Context())
+		replicas, done := []*Own{cluster.newReplica(), cluster.newReplica()}, make(chan error, 2)
+		recorded := &recorder{}
+		for _, o := range replicas {
+			o.Certificate.OnChange = recorded.record
+			go func() { done <- o.Start(ctx) }()
+		}
+
+		time.Sleep(checkInterval) // the replica that lost a conflict checks again
+		synctest.Wait()
+
+		for _, o := range replicas {
+			g.Expect(o.Certificate.Check(nil)).To(Succeed())
+		}
+		g.Expect(cluster.verifyCertificate(t, replicas[0])).To(Equal(cluster.verifyCertificate(t, replicas[1])))
+		g.Expect(recorded.snapshot()).To(HaveEach(""), "conflicts are not reported")
+
+		cancel()
+		for range replicas {
+			g.Eventually(done).Should(Receive(Succeed()))
+		}
+	})
 }
