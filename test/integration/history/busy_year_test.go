@@ -10,6 +10,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -144,6 +145,23 @@ func TestFinishedPodsThatRemainShareOneList(t *testing.T) {
 
 	g.Expect(readsOfPipeline()).To(BeNumerically("<", pipelineAlone+kept/2), "the cached Pods have expired")
 	g.Expect(c.requestsOfRestart()).To(BeNumerically("<=", restartAlone+1))
+}
+
+func TestFinishedPodsAreReadOneByOneIfTheirListFails(t *testing.T) {
+	c := newBusyNamespace(t)
+	const kept = 10
+	for i := range kept {
+		c.finish(c.start("TaskRun", fmt.Sprint("kept-", i), "build"))
+	}
+	c.runFor(8 * day)
+	withList := c.requestsOfRestart()
+	writes := c.api.version
+
+	c.finishedPodsError = apierrors.NewTooManyRequests("the API server is overloaded", 1)
+
+	g := NewWithT(t)
+	g.Expect(c.requestsOfRestart()).To(Equal(withList+kept), "the list is not repeated")
+	g.Expect(c.api.version).To(Equal(writes), "no Finding changes")
 }
 
 func TestChatIsNotToldThatAnUpgradeEndsAStaleRun(t *testing.T) {

@@ -97,7 +97,8 @@ func isExcludedByPhase(o client.Object, selector fields.Selector) bool {
 // countingReader counts the requests that bypass the manager's cache.
 type countingReader struct {
 	objects
-	count *int
+	count             *int
+	finishedPodsError error
 }
 
 func (r countingReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
@@ -107,6 +108,13 @@ func (r countingReader) Get(ctx context.Context, key client.ObjectKey, o client.
 
 func (r countingReader) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	*r.count++
+
+	_, isPods := list.(*corev1.PodList)
+	running := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodRunning}}
+	isFinishedPods := isPods && isExcludedByPhase(running, (&client.ListOptions{}).ApplyOptions(options).FieldSelector)
+	if isFinishedPods && r.finishedPodsError != nil {
+		return r.finishedPodsError
+	}
 	return r.objects.List(ctx, list, options...)
 }
 

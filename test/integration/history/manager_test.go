@@ -59,7 +59,7 @@ func (s *simulation) startManager() {
 		"trivy/config": servingGate{s.informers.byKind["ConfigAuditReport"]},
 	}}
 	providers.Pool = s.reports
-	live := countingReader{s.api.stored, &s.reads}
+	live := countingReader{s.api.stored, &s.reads, s.finishedPodsError}
 	cluster, recorder := reportstore.NewCluster(providers, s.informers, live, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),

@@ -129,6 +129,8 @@ type simulation struct {
 	retention time.Duration
 	// maxClosed is its --max-closed-findings, and reads the number of its reads from the API server.
 	maxClosed, reads int
+	// finishedPodsError is the answer to each list of finished Pods after the next start of the manager.
+	finishedPodsError error
 	// ci is nil in a cluster that has only applications.
 	ci *ciSystem
 	// audit is nil unless each month is exported.
