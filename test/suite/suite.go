@@ -47,6 +47,9 @@ func Run(t *testing.T, description string) {
 			configuration.LabelFilter += " && !scenario"
 		}
 	}
+	if deadline, isLimited := t.Deadline(); isLimited { // Ginkgo ignores the -timeout of go test, and would stop after an hour
+		configuration.Timeout = time.Until(deadline)
+	}
 	RunSpecs(t, description, configuration, reporter)
 }
 
