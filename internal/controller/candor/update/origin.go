@@ -19,8 +19,10 @@ import (
 
 const (
 	// originTTL is how long an origin is cached. It is shorter than searchInterval, so each search reads the origin again.
-	originTTL        = time.Hour
-	maxCachedOrigins = 8192
+	originTTL = time.Hour
+	// maxCachedOrigins leaves room for a cluster with 10,000 ImageUpdates. They are reconciled in turn, so a smaller cache evicts most
+	// origins before their next use, and each of those costs another read of a workload.
+	maxCachedOrigins = 16_384
 	// openRecheck and rolloutRecheck are the times between two readings of an origin while a pull request is open, and while Git has a
 	// change that does not run yet. Candor has no permission to watch the deployers' resources.
 	openRecheck, rolloutRecheck = 15 * time.Minute, 5 * time.Minute
