@@ -20,8 +20,8 @@ import (
 const (
 	// originTTL is how long an origin is cached. It is shorter than searchInterval, so each search reads the origin again.
 	originTTL = time.Hour
-	// maxCachedOrigins leaves room for a cluster with 10,000 ImageUpdates. They are reconciled in turn, so a smaller cache evicts most
-	// origins before their next use, and each of those costs another read of a workload.
+	// maxCachedOrigins limits the entries of a cache. An ImageUpdate takes one, or two if a chart sets its image. ImageUpdates are
+	// reconciled in turn, so beyond the limit many entries are evicted before their next use, and their workloads are read again.
 	maxCachedOrigins = 16_384
 	// openRecheck and rolloutRecheck are the times between two readings of an origin while a pull request is open, and while Git has a
 	// change that does not run yet. Candor has no permission to watch the deployers' resources.
