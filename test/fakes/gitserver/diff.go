@@ -18,17 +18,8 @@ type changedFile struct {
 
 // listChanges compares a pull request with the last commit that it shares with its base branch.
 func (s *Server) listChanges(p *PullRequest) []changedFile {
-	inBase := map[string]bool{"": true}
-	for id := s.branches[p.Base]; id != ""; id = s.commits[id].parent {
-		inBase[id] = true
-	}
-	shared := p.Commit
-	for !inBase[shared] {
-		shared = s.commits[shared].parent
-	}
-
 	var files []changedFile
-	before := s.trees[s.commits[shared].tree]
+	before := s.trees[s.commits[s.findMergeBase(p)].tree]
 	after := s.trees[s.commits[p.Commit].tree]
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		if before[name] != after[name] {

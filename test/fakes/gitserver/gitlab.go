@@ -193,7 +193,7 @@ func (g gitLab) format(p *PullRequest) object {
 	out := object{
 		"id": 9000 + p.Number, "iid": p.Number, "title": p.Title, "description": strings.TrimSpace(p.Body), "sha": p.Commit,
 		"state": strings.Replace(p.State, "open", "opened", 1), "source_project_id": 1, "target_project_id": 1,
-		"source_branch": p.Branch, "draft": gitLabDraft.MatchString(p.Title),
+		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title), "detailed_merge_status": g.getMergeStatus(p),
 		"web_url": fmt.Sprintf("%s/%s/%s/-/merge_requests/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.isFork {

@@ -52,6 +52,8 @@ type PullRequest struct {
 	Check string
 	// Runs are further runs of GitHub Actions for the latest commit, oldest first.
 	Runs []Run
+	// Reviews are the submitted reviews, oldest first.
+	Reviews []Review
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -63,7 +65,7 @@ type Run struct {
 	Start, End      int64
 }
 
-type commit struct{ parent, message, tree, author string }
+type commit struct{ parent, secondParent, message, tree, author string }
 
 // Server is a fake Git server. Its exported methods perform a user's actions, and are safe for concurrent use.
 type Server struct {
