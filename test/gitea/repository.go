@@ -20,6 +20,9 @@ import (
 
 // Repository performs a user's actions in a repository. Its requests are not counted, and an error fails the test.
 type Repository struct {
+	// Token is the token of the user who acts.
+	Token string
+
 	server *Server
 	t      testing.TB
 	path   string
@@ -32,12 +35,13 @@ type PullRequest struct {
 	Merged, Draft      bool
 	Labels             []struct{ Name string }
 	URL                string `json:"html_url"`
+	Head               struct{ Ref, SHA string }
 }
 
 // CreateRepository creates a private repository whose branch "main" has the given files.
 func (s *Server) CreateRepository(t testing.TB, name string, files map[string]string) *Repository {
 	t.Helper()
-	r := &Repository{server: s, t: t}
+	r := &Repository{Token: s.Token, server: s, t: t}
 	r.send(http.MethodPost, "/user/repos", map[string]any{"name": name, "private": true, "auto_init": true, "default_branch": "main"})
 	r.path = "/repos/" + Owner + "/" + name
 	r.Commit("main", files)
@@ -50,7 +54,7 @@ func (r *Repository) try(method, resource string, in any) (int, []byte) {
 	check(r.t, err)
 	request, err := http.NewRequest(method, r.server.direct+"/api/v1"+r.path+resource, bytes.NewReader(body))
 	check(r.t, err)
-	request.Header = http.Header{"Authorization": {"token " + r.server.Token}, "Content-Type": {"application/json"}}
+	request.Header = http.Header{"Authorization": {"token " + r.Token}, "Content-Type": {"application/json"}}
 	response, err := http.DefaultClient.Do(request)
 	check(r.t, err)
 	defer func() { _ = response.Body.Close() }()
@@ -98,7 +102,7 @@ func (r *Repository) Link(name, target string) {
 	dir := r.t.TempDir()
 	git := func(args ...string) {
 		command := exec.Command("git", append([]string{
-			"-C", dir, "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "http.extraHeader=Authorization: token " + r.server.Token,
+			"-C", dir, "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "http.extraHeader=Authorization: token " + r.Token,
 		}, args...)...)
 		command.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}
 		if output, err := command.CombinedOutput(); err != nil {

@@ -46,7 +46,7 @@ func adviseOnGitHub(f failure) string {
 	case f.Status == http.StatusNotFound && f.IsWrite && f.options.App == nil: // a read always comes first
 		return adviseWriteAccess(f.options) + " A classic token also needs the scope repo."
 	case f.mentions("verified signatures") && f.options.App == nil:
-		return "Store a GitHub App in Secret " + f.options.Secret + ", because GitHub signs no commit that is made with a user's token."
+		return "Store a GitHub App in Secret " + f.options.Secret + ", because Candor's commits are unsigned if it uses a user's token."
 	case f.writesTo("/git/refs") && f.mentions("commit message"):
 		return remedyMessage
 	case f.writesTo("/git/refs") && f.mentions("branch name", "creations being restricted", "reference update failed"):
@@ -415,7 +415,14 @@ func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) e
 	if err := g.logIn(ctx); err != nil {
 		return err
 	}
-	_, _, err := g.client.Issues.AddLabelsToIssue(ctx, g.Owner, g.Name, int(number), labels)
+
+	// The client's own method sends a bare array, which GitHub's API description does not have.
+	resource := fmt.Sprintf("repos/%s/%s/issues/%d/labels", g.Owner, g.Name, number)
+	request, err := g.client.NewRequest(ctx, http.MethodPost, resource, map[string][]string{"labels": labels})
+	if err != nil {
+		return err
+	}
+	_, err = g.client.Do(request, nil)
 	return err
 }
 

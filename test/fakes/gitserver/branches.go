@@ -44,7 +44,14 @@ func (s *Server) push(p *PullRequest, c commit) {
 	id := s.addCommit(c.parent, c.message, c.tree)
 	s.commits[id] = c
 	s.branches[p.Branch] = id
-	p.Commit, p.Check, p.Runs = id, "", nil
+	p.setCommit(id)
+}
+
+// setCommit removes the checks, because they belong to the previous commit.
+func (p *PullRequest) setCommit(id string) {
+	p.Commit = id
+	p.Check, p.AppCheck = "", ""
+	p.Runs, p.Statuses = nil, nil
 }
 
 // findMergeBase returns the last commit that a pull request shares with its base branch.

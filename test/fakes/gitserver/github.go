@@ -26,8 +26,10 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
 			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns, "GET /actions/runs": g.listWorkflowRuns,
 			"GET /pulls/{number}/files": g.listFiles, "POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
-			"GET /pulls/{number}/reviews":    g.listReviews,
-			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
+			"GET /pulls/{number}/reviews":       g.listReviews,
+			"PUT /pulls/{number}/merge":         g.merge,
+			"PUT /pulls/{number}/update-branch": g.updateBranch,
+			"POST /issues/{number}/comments":    func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))
 		}
@@ -35,7 +37,7 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 		mux.Handle("POST /api/v3/app/installations/7/access_tokens", route(g.serveApp))
 		mux.Handle("GET /api/v3/app", route(g.serveApp))
 		mux.Handle("GET /api/v3/user", g.authorize(func(*http.Request) (int, any) { return http.StatusOK, object{"id": 1} }))
-		return mux
+		return record(mux)
 	})
 }
 
@@ -201,53 +203,9 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 		}}}
 	}
 	p.State, p.Body = cmp.Or(in.State, p.State), cmp.Or(in.Body, p.Body)
-	return http.StatusOK, g.format(p)
-}
-
-// getStatus has the state "pending" for a commit without statuses.
-func (g gitHub) getStatus(*http.Request) (int, any) {
-	if g.HidesChecks {
-		return http.StatusForbidden, notAccessible
-	}
-	return http.StatusOK, object{"state": "pending", "statuses": []object{}}
-}
-
-func (g gitHub) listCheckRuns(r *http.Request) (int, any) {
-	isFineGrained := r.Header.Get("Authorization") == "Bearer "+FineGrainedToken
-	if g.HidesChecks || (isFineGrained && g.IsPrivate) {
-		return http.StatusForbidden, notAccessible
-	}
-	return http.StatusOK, object{"check_runs": g.listRuns(r.PathValue("id"))}
-}
-
-func (g gitHub) listWorkflowRuns(r *http.Request) (int, any) {
-	if g.HidesChecks {
-		return http.StatusForbidden, notAccessible
-	}
-	return http.StatusOK, object{"workflow_runs": g.listRuns(r.URL.Query().Get("head_sha"))}
-}
-
-// listRuns starts with the newest run, and includes those that a later one has replaced. Each has the fields of both kinds of run.
-func (g gitHub) listRuns(commit string) []object {
-	var runs []Run
-	for _, p := range g.pulls {
-		if p.Commit != commit {
-			continue
-		}
-		runs = append(runs, p.Runs...)
-		if p.Check != "" {
-			runs = append(runs, Run{Job: "test", Conclusion: strings.TrimPrefix(p.Check, "pending")})
-		}
-	}
-	list := []object{}
-	for i, run := range slices.Backward(runs) {
-		out := object{"id": i + 1, "name": run.Job, "workflow_id": run.Workflow, "status": "in_progress", "started_at": time.Unix(run.Start, 0)}
-		if run.Conclusion != "" {
-			out["status"], out["conclusion"], out["completed_at"] = "completed", run.Conclusion, time.Unix(run.End, 0)
-		}
-		list = append(list, out)
-	}
-	return list
+	out := g.format(p)
+	out["mergeable_state"] = g.getMergeableState(p) // lists omit it
+	return http.StatusOK, out
 }
 
 func (g gitHub) addLabels(r *http.Request) (int, any) {
@@ -255,7 +213,7 @@ func (g gitHub) addLabels(r *http.Request) (int, any) {
 	if p == nil {
 		return http.StatusNotFound, "Not Found"
 	}
-	p.Labels = append(p.Labels, decode[[]string](r)...)
+	p.Labels = append(p.Labels, decode[struct{ Labels []string }](r).Labels...)
 	return http.StatusOK, []object{}
 }
 

@@ -24,12 +24,15 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
 			"GET ":                         g.getProject,
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
-			"GET /merge_requests/{number}/diffs":  g.listDiffs,
-			"GET /merge_requests/{number}/notes":  g.listNotes,
-			"POST /merge_requests/{number}/notes": func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
+			"GET /merge_requests/{number}/diffs":     g.listDiffs,
+			"GET /merge_requests/{number}/notes":     g.listNotes,
+			"GET /merge_requests/{number}/reviewers": g.listReviewers,
+			"PUT /merge_requests/{number}/merge":     g.merge,
+			"PUT /merge_requests/{number}/rebase":    g.rebase,
+			"POST /merge_requests/{number}/notes":    func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", " /api/v4/projects/{project}", 1), route(func(r *http.Request, h http.Header) (int, any) {
-				if r.Header.Get("Private-Token") != Token {
+				if r.Header.Get("Private-Token") != Token && r.Header.Get("Authorization") != "Bearer "+Token {
 					return http.StatusUnauthorized, "401 Unauthorized"
 				} else if r.PathValue("project") != Owner+"/"+Name {
 					return http.StatusNotFound, "404 Project Not Found"
@@ -172,7 +175,7 @@ func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 	}
 	out := g.format(p)
 	if p.Check != "" { // lists omit the pipeline
-		out["head_pipeline"] = object{"status": strings.Replace(p.Check, "failure", "failed", 1)}
+		out["head_pipeline"] = object{"sha": p.Commit, "ref": p.Branch, "status": strings.Replace(p.Check, "failure", "failed", 1)}
 	}
 	return http.StatusOK, out
 }

@@ -28,14 +28,19 @@ func (s *Server) AddReview(number, user int64, state string) {
 	s.Edit(number, func(p *PullRequest) { p.Reviews = append(p.Reviews, Review{User: user, State: state}) })
 }
 
-func (p *PullRequest) hasRequestForChanges() bool {
+// findVerdicts returns the state of each user's latest review that is more than a comment.
+func (p *PullRequest) findVerdicts() map[int64]string {
 	latest := map[int64]string{}
 	for _, review := range p.Reviews {
 		if review.State != Commented {
 			latest[review.User] = review.State
 		}
 	}
-	return slices.Contains(slices.Collect(maps.Values(latest)), ChangesRequested)
+	return latest
+}
+
+func (p *PullRequest) hasRequestForChanges() bool {
+	return slices.Contains(slices.Collect(maps.Values(p.findVerdicts())), ChangesRequested)
 }
 
 // listReviews starts with the oldest review, and includes those that a later one has replaced.
@@ -52,16 +57,18 @@ func (g gitHub) listReviews(r *http.Request) (int, any) {
 	return http.StatusOK, selectPage(r, list, 30)
 }
 
-// getMergeStatus returns the first cause that blocks a merge.
-func (g gitLab) getMergeStatus(p *PullRequest) string {
-	switch {
-	case p.State != "open":
-		return "not_open"
-	case gitLabDraft.MatchString(p.Title):
-		return "draft_status"
-	case p.hasRequestForChanges():
-		return "requested_changes"
-	default:
-		return "mergeable"
+// listReviewers has one entry for each user. Unlike the merge status, it shows a request for changes in all tiers.
+func (g gitLab) listReviewers(r *http.Request, _ http.Header) (int, any) {
+	p := g.pull(r)
+	if p == nil {
+		return http.StatusNotFound, "404 Not found"
 	}
+
+	states := map[string]string{Approved: "approved", ChangesRequested: "requested_changes", Dismissed: "unreviewed"}
+	verdicts := p.findVerdicts()
+	list := []object{}
+	for _, user := range slices.Sorted(maps.Keys(verdicts)) {
+		list = append(list, object{"user": object{"id": user}, "state": states[verdicts[user]]})
+	}
+	return http.StatusOK, selectPage(r, list, 20)
 }

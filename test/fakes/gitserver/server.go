@@ -52,6 +52,10 @@ type PullRequest struct {
 	Check string
 	// Runs are further runs of GitHub Actions for the latest commit, oldest first.
 	Runs []Run
+	// AppCheck is like Check, for a check run that a service other than GitHub Actions reports. It is never required.
+	AppCheck string
+	// Statuses are the states of the latest commit's statuses on GitHub.
+	Statuses []string
 	// Reviews are the submitted reviews, oldest first.
 	Reviews []Review
 	// isFork is true if the branch is in another repository.
@@ -89,6 +93,7 @@ type Server struct {
 	// protected lists the patterns of the branches that cannot be created.
 	protected        []string
 	restriction      Restriction
+	rules            MergeRules
 	hidesNewBranch   bool
 	requests, writes int
 	intercept        func(w http.ResponseWriter, r *http.Request, next http.Handler)
@@ -154,7 +159,7 @@ func (s *Server) Commit(branch string, files map[string]string) {
 	s.branches[branch] = s.addCommit(parent, "Change files", s.addTree(s.commits[parent].tree, files))
 	for _, p := range s.pulls {
 		if p.Branch == branch && p.State == "open" {
-			p.Commit, p.Check, p.Runs = s.branches[branch], "", nil
+			p.setCommit(s.branches[branch])
 		}
 	}
 }
