@@ -50,7 +50,11 @@ spec:
     # Minor allows 1.27.1 -> 1.28.0. Patch allows only 1.27.1 -> 1.27.5.
     scope: Minor
     # Candor proposes a new image only when it is 72 hours old, unless the image removes an exploited vulnerability.
-    rules: {minimumAgeHours: 72}
+    rules:
+      minimumAgeHours: 72
+      # If your repository requires conventional commits, uncomment "titlePrefix".
+      #
+      # titlePrefix: "fix(deps):"
 
     # For the mode PullRequest, store a token that can write contents and pull requests, and list the repositories that Candor may change.
     # For another server than github.com, change allowedGitHosts above. If it is self-hosted, also set "provider" to github, gitlab or gitea.

@@ -689,6 +689,11 @@ type ImageUpdateStatus struct {
 	// +optional
 	PullRequest *PullRequestStatus `json:"pullRequest,omitempty"`
 
+	// readiness has the dated evidence for merging the open pull request. This field is unset if the pull request needs a person or has an
+	// objection.
+	// +optional
+	Readiness *Readiness `json:"readiness,omitempty"`
+
 	// notifiedDigests records the proposal that was last delivered to each sink. The keys are those of a Finding's status.notifiedStates.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256

@@ -77,3 +77,25 @@ type PullRequestJudgment struct {
 	// +optional
 	ScanObjection Objection `json:"scanObjection,omitempty"`
 }
+
+// Readiness is the result of checking that a pull request's tags still refer to the scanned images, and that the scan is recent.
+type Readiness struct {
+	// checkTime is the time of the latest check.
+	// +required
+	CheckTime metav1.Time `json:"checkTime,omitzero"`
+
+	// endTime is the time after which the pull request is no longer ready, unless another check succeeds. Compare it with your own clock.
+	// This field is unset if the pull request is not ready.
+	// +optional
+	EndTime metav1.Time `json:"endTime,omitzero"`
+
+	// message is the cause if the latest check has failed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+
+	// candidateHash identifies the images and the scan that were checked. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CandidateHash string `json:"candidateHash,omitempty"`
+}

@@ -176,6 +176,10 @@ const (
 	CaveatConflicting Caveat = "Conflicting"
 	// CaveatWithdrawn means that the version is no longer a candidate, for example because its tag was deleted.
 	CaveatWithdrawn Caveat = "Withdrawn"
+	// CaveatRetargeted means that a user has given the pull request another base branch than the one that Candor has judged.
+	CaveatRetargeted Caveat = "Retargeted"
+	// CaveatRetitled means that a user has edited the title of a pull request that Candor opened.
+	CaveatRetitled Caveat = "Retitled"
 	// CaveatChecksFailed means that a check on the Git server has failed for the latest commit.
 	CaveatChecksFailed Caveat = "ChecksFailed"
 	// CaveatChecksUnreadable means that Candor cannot read the checks on the Git server, so one of them may have failed.
@@ -297,8 +301,8 @@ type PullRequestStatus struct {
 	// +optional
 	Wait *PullRequestWait `json:"wait,omitempty"`
 
-	// caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, ChecksFailed or ChecksUnreadable. It is set if the open pull request
-	// should not be merged as it is, and Candor cannot close, correct or yet replace it.
+	// caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, Retargeted, Retitled, ChecksFailed or ChecksUnreadable. It is set
+	// if the open pull request should not be merged as it is, and Candor cannot close, correct or yet replace it.
 	// +optional
 	Caveat Caveat `json:"caveat,omitempty"`
 
@@ -410,7 +414,17 @@ type PullRequestStatus struct {
 	// +optional
 	Rendering *RenderAttempt `json:"rendering,omitempty"`
 
-	// commit is the latest commit of the branch when Candor first saw the pull request.
+	// title is the title that Candor gave the pull request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Title string `json:"title,omitempty"`
+
+	// breaksRules is true if Candor's commit lacks the titlePrefix or the signOff from fixes.rules. If a check fails, Candor then replaces
+	// the pull request.
+	// +optional
+	BreaksRules bool `json:"breaksRules,omitempty"`
+
+	// commit is the latest commit of the branch when Candor first saw the pull request, or after the server has updated the branch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
@@ -420,6 +434,11 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	JudgedCommit string `json:"judgedCommit,omitempty"`
+
+	// judgedBranch is the base branch for which Candor has judged the pull request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	JudgedBranch string `json:"judgedBranch,omitempty"`
 
 	// verified is true if Candor has rendered the manifests, and has seen that the edited value sets the image.
 	// +optional

@@ -52,6 +52,9 @@ type Repository interface {
 	// GetChecks returns the result of the newest run of each check for a pull request's latest commit. With an error, it also returns the
 	// results that it could read.
 	GetChecks(ctx context.Context, pull *PullRequest) (Checks, error)
+	// HasChangeRequest reports whether a reviewer has requested changes, and has not approved since. It is also true if the list of
+	// reviews may be cut off.
+	HasChangeRequest(ctx context.Context, number int64) (bool, error)
 	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
 	AddLabels(ctx context.Context, number int64, labels []string) error
 	// ListComments returns the texts of the comments on a pull request, oldest first, in one request. GitHub has the oldest 100, and GitLab
@@ -132,6 +135,7 @@ type PullRequest struct {
 	// Commit is the latest commit of the pull request's branch. A server can update it some time after a push.
 	Commit  string `json:"-"`
 	Branch  string `json:"-"`
+	Base    string `json:"-"`
 	IsDraft bool   `json:"-"`
 	// MayConflict is true if the server has found a conflict. On Gitea, it is also true while that check runs. GitHub's lists omit it.
 	MayConflict bool `json:"-"`

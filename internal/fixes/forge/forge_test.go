@@ -192,7 +192,9 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	p, err := r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
-	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Branch: change.Branch, Commit: commit}
+	open := &forge.PullRequest{
+		Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Branch: change.Branch, Base: base, Commit: commit,
+	}
 	pending := *open
 	pending.MayConflict = true // Gitea checks in the background
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(BeElementOf(open, &pending))
@@ -204,6 +206,9 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 
 	t.Log("lists the changed lines")
 	g.Expect(r.ListChangedLines(ctx, p)).To(Equal([]string{"-tag: 1.27.1", "+tag: 1.27.5", "-same", "+second"}))
+
+	t.Log("reads the reviews")
+	g.Expect(r.HasChangeRequest(ctx, p.Number)).To(BeFalse())
 
 	t.Log("adds and lists comments")
 	g.Expect(r.AddComment(ctx, p.Number, "Note\n\n<!-- marker -->")).To(Succeed())

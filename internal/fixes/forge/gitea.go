@@ -234,6 +234,21 @@ func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error
 	return checks, err
 }
 
+func (g *gitea) HasChangeRequest(ctx context.Context, number int64) (bool, error) {
+	var list []struct {
+		User      struct{ ID int64 }
+		State     string
+		Dismissed bool
+	}
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/reviews?limit=%d", number, reviewPageSize), nil, &list)
+
+	var reviews []review
+	for _, r := range list {
+		reviews = append(reviews, review{r.User.ID, r.State == "APPROVED", r.State == "REQUEST_CHANGES" && !r.Dismissed})
+	}
+	return hasChangeRequest(reviews), err
+}
+
 // AddLabels checks the response, because Gitea skips a label that does not exist.
 func (g *gitea) AddLabels(ctx context.Context, number int64, labels []string) error {
 	type label struct{ Name string }
@@ -278,7 +293,7 @@ type giteaPullRequest struct {
 func (p giteaPullRequest) convert() *PullRequest {
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
-		Commit: p.Head.SHA, Branch: p.Head.Ref, IsDraft: p.Draft,
+		Commit: p.Head.SHA, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft,
 		MayConflict: p.State == "open" && !p.Draft && !p.Mergeable, // a draft is never mergeable
 	}
 }

@@ -446,6 +446,19 @@ func (g *gitHub) ListComments(ctx context.Context, number int64) ([]string, erro
 	}
 }
 
+func (g *gitHub) HasChangeRequest(ctx context.Context, number int64) (bool, error) {
+	if err := g.logIn(ctx); err != nil {
+		return false, err
+	}
+	list, _, err := g.client.PullRequests.ListReviews(ctx, g.Owner, g.Name, int(number), &github.ListOptions{PerPage: reviewPageSize})
+
+	var reviews []review
+	for _, r := range list {
+		reviews = append(reviews, review{r.GetUser().GetID(), r.GetState() == "APPROVED", r.GetState() == "CHANGES_REQUESTED"})
+	}
+	return hasChangeRequest(reviews), err
+}
+
 func (g *gitHub) AddComment(ctx context.Context, number int64, text string) error {
 	if err := g.logIn(ctx); err != nil {
 		return err
@@ -460,7 +473,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 	}
 	return &PullRequest{
 		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
-		Branch: p.GetHead().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
+		Branch: p.GetHead().GetRef(), Base: p.GetBase().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
 		State:     stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
 		isPrivate: p.GetBase().GetRepo().GetPrivate(),
 	}, nil

@@ -287,6 +287,11 @@ func (g *gitLab) GetChecks(ctx context.Context, pull *PullRequest) (Checks, erro
 	return checks, err
 }
 
+func (g *gitLab) HasChangeRequest(ctx context.Context, number int64) (bool, error) {
+	reviewers, _, err := g.client.MergeRequests.GetMergeRequestReviewers(g.project, number, gitlab.WithContext(ctx))
+	return slices.ContainsFunc(reviewers, func(r *gitlab.MergeRequestReviewer) bool { return r.State == "requested_changes" }), err
+}
+
 func (g *gitLab) AddLabels(ctx context.Context, number int64, labels []string) error {
 	update := &gitlab.UpdateMergeRequestOptions{AddLabels: new(gitlab.LabelOptions(labels))}
 	_, _, err := g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx))
@@ -315,6 +320,6 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 	}
 	return &PullRequest{
 		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
-		Commit: m.SHA, Branch: m.SourceBranch, IsDraft: m.Draft, MayConflict: m.HasConflicts,
+		Commit: m.SHA, Branch: m.SourceBranch, Base: m.TargetBranch, IsDraft: m.Draft, MayConflict: m.HasConflicts,
 	}, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // ScanHash changes with the images and vulnerabilities that a description states.
@@ -98,7 +99,7 @@ func (f Facts) isSuperseded() bool {
 
 // caveat returns the most serious reason not to merge the open pull request, if there is one.
 func (f Facts) caveat() candorv1alpha1.Caveat {
-	return cmp.Or(f.scanCaveat(), f.branchCaveat(), f.checksCaveat())
+	return cmp.Or(f.scanCaveat(), f.branchCaveat(), f.titleCaveat(), f.checksCaveat())
 }
 
 func (f Facts) scanCaveat() candorv1alpha1.Caveat {
@@ -111,7 +112,7 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return ""
 	case f.rule().Caveat != "":
 		return f.rule().Caveat
-	case f.isUnjudged() && isAboutChecks(f.Record.Caveat):
+	case f.isUnjudged() && (isAboutChecks(f.Record.Caveat) || isAboutUsersEdit(f.Record.Caveat)):
 		return ""
 	case f.isUnjudged():
 		return f.Record.Caveat
@@ -135,6 +136,8 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 func (f Facts) branchCaveat() candorv1alpha1.Caveat {
 	isUnchecked := f.Fit == NotCompared && !f.isOwn() && !f.isExternal()
 	switch {
+	case f.Pull != nil && isRetargeted(f.Pull, f.Base.Name):
+		return candorv1alpha1.CaveatRetargeted
 	case f.isExternal() && f.Pull.MayConflict: // it can change any line, so only the server knows
 		return candorv1alpha1.CaveatConflicting
 	case f.Fit == Conflicts, f.hasBaseMoved():
@@ -146,6 +149,15 @@ func (f Facts) branchCaveat() candorv1alpha1.Caveat {
 	default:
 		return ""
 	}
+}
+
+// titleCaveat ignores the pull requests of other tools, which change their titles themselves. Versions before 0.12.0 stored no
+// title, so any edit that they have seen counts.
+func (f Facts) titleCaveat() candorv1alpha1.Caveat {
+	if f.Pull == nil || f.isExternal() || f.isOwn() || fault.OneLine(f.Pull.ReadyTitle(), maxTitle) == f.Record.Title {
+		return ""
+	}
+	return candorv1alpha1.CaveatRetitled
 }
 
 // hasBaseMoved reports whether the base branch no longer has the version that the pull request replaces.
@@ -177,11 +189,15 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
 		return cmp.Or(plain(better.Version()), "Another version") + " " + describeAdvantage(&better, &own) + " than this version.", better.Message
 	case candorv1alpha1.CaveatChecksFailed:
-		summary = "A check has failed on the server: " + f.Record.Checks.Failed + ". Correct the cause, or close the pull request."
+		summary = "A check has failed on the server: " + f.Record.Checks.Failed + ". Correct the cause, or close the pull request to decline this version."
 		if proposal := f.proposal(); proposal != nil && proposal.Version() != f.Record.Tag && !f.Record.Declines(proposal) {
 			summary += " If you close it, Candor proposes " + plain(proposal.Version()) + "."
 		}
 		return summary, ""
+	case candorv1alpha1.CaveatRetargeted:
+		return "Candor has judged it only for the base branch " + fault.OneLine(f.Base.Name, maxBranch) + ".", ""
+	case candorv1alpha1.CaveatRetitled:
+		return "A user has edited its text.", ""
 	case candorv1alpha1.CaveatChecksUnreadable:
 		return f.describeUnreadableChecks(), ""
 	case candorv1alpha1.CaveatConflicting:
@@ -189,7 +205,7 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 			return "The server cannot merge it now. Check it for conflicts.", ""
 		}
 		if f.hasBaseMoved() {
-			return "The base branch no longer has the version that it replaces. Close it.", ""
+			return "The base branch no longer has the version that it replaces. Close it, which declines its version.", ""
 		}
 		return "The branch conflicts with the base branch.", ""
 	case candorv1alpha1.CaveatWithdrawn:
@@ -202,9 +218,13 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	}
 }
 
+func isAboutUsersEdit(caveat candorv1alpha1.Caveat) bool {
+	return caveat == candorv1alpha1.CaveatRetargeted || caveat == candorv1alpha1.CaveatRetitled
+}
+
 // NeedsComment reports whether a caveat is news to the readers of a pull request that Candor opened for the record's ImageUpdate.
 func NeedsComment(r Record) bool {
-	isShownByServer := r.Caveat == candorv1alpha1.CaveatConflicting || isAboutChecks(r.Caveat)
+	isShownByServer := r.Caveat == candorv1alpha1.CaveatConflicting || isAboutChecks(r.Caveat) || isAboutUsersEdit(r.Caveat)
 	return isOpenedFor(&r) && !isShownByServer && r.Caveat != r.CommentedCaveat
 }
 
@@ -220,7 +240,7 @@ func Comment(f Facts, omitVulnerabilities bool) (text, marker string) {
 		text += code(verdict) + "\n\n"
 	}
 	if f.Record.Ownership() == candorv1alpha1.TouchedPullRequest {
-		text += "Candor does not change or close this pull request. If you close it, Candor tries the other versions.\n\n"
+		text += "Candor does not change or close this pull request. If you close it, you decline this version, and Candor tries the others.\n\n"
 	}
 	marker = caveatMarker(f.Record.Caveat)
 	return text + marker, marker

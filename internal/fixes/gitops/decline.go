@@ -100,17 +100,39 @@ func IsWorthAdopting(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRe
 	return isUrgentFix && isClosedByUser && !r.IsOpen()
 }
 
-// InheritDeclines adds the candidates that a user has declined for the record's value in Git, with any running image or namespace.
+// InheritDeclines adds the candidates and the newer versions that a user has declined for the record's value in Git, with any running image
+// or namespace.
 func InheritDeclines(u *candorv1alpha1.ImageUpdate, r Record, stored []candorv1alpha1.DeclinedVersion) Record {
-	for _, c := range listCandidates(u) {
-		if i := indexDecline(stored, r.PlaceHash, declineOf(u, c.Version(), c.Digest)); i >= 0 {
-			r = withDecline(r, imageupdate.Decline{Version: stored[i].Version, URL: stored[i].URL, Reverted: stored[i].Reverted})
+	for _, d := range stored {
+		if d.PlaceHash == r.PlaceHash && isAhead(u, d.Version) {
+			r = withDecline(r, imageupdate.Decline{Version: d.Version, URL: d.URL, Reverted: d.Reverted})
 		}
 	}
 	if r.IsOpen() || r.State == candorv1alpha1.PullRequestPaused || r.State == candorv1alpha1.PullRequestMerged { // a user has reopened it
 		r.DeclinedTags = otherDeclines(r)
 	}
 	return r
+}
+
+// isAhead reports whether an item of declinedTags is a candidate, or a version that follows the running one.
+func isAhead(u *candorv1alpha1.ImageUpdate, declined string) bool {
+	isDeclined := func(c *candorv1alpha1.Candidate) bool { return declineOf(u, c.Version(), c.Digest) == declined }
+	return slices.ContainsFunc(listCandidates(u), isDeclined) || imageupdate.ParseNewer(u, declined) == declined
+}
+
+// ListRollbacks returns the newer versions in the title of a merged pull request that are not declined yet. If that pull request has set
+// one of them where Git has the running version now, a user has rolled it back.
+func ListRollbacks(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest) []string {
+	if pull.State != forge.Merged {
+		return nil
+	}
+	versions := ListMentions(&forge.PullRequest{Title: pull.Title}, u)
+	return slices.DeleteFunc(versions, func(version string) bool { return slices.Contains(r.DeclinedTags, version) })
+}
+
+// RolledBack records a result of ListRollbacks that the pull request has set.
+func RolledBack(r Record, pull *forge.PullRequest, version string) Record {
+	return withDecline(r, imageupdate.Decline{Version: version, URL: URL(pull), Reverted: true})
 }
 
 // StoreDeclines returns the OperatingPolicy's status.declinedVersions with a record's declines. A reopening removes none: that pull request

@@ -221,7 +221,7 @@ func (f Facts) nextForOpen() Decision {
 		return f.nextForSuperseded()
 	case f.Record.Tag != f.proposal().Version(): // the imageupdate controller has not seen the pull request yet
 		return f.reportOpen()
-	case f.Base.IsUnchanged && !f.mustReviseObstacle():
+	case f.Base.IsUnchanged && !f.mustReviseObstacle() && !f.failsRules():
 		return f.reportOpen()
 	case f.Edit == nil:
 		return Decision{Action: FindEdit}
@@ -271,6 +271,8 @@ func (f Facts) reviewEdit() Decision {
 		return Decision{Action: FindReopened}
 	case f.Reopened != nil:
 		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
+	case f.failsRules():
+		return f.replace("a check has failed, and its commit lacks the policy's titlePrefix or signOff")
 	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle():
 		return f.write(Revise, "")
 	case f.Fit == NotCompared:

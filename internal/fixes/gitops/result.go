@@ -89,7 +89,8 @@ func (f Facts) reportOpen() Decision {
 	if step.Caveat != "" {
 		summary, verdict := f.describeCaveat(step.Caveat)
 		step.Result.Message += " " + strings.TrimSpace(summary+" "+verdict)
-		awaitsReplacement := f.isOwn() && f.scanCaveat() != ""
+		needsReplacement := f.scanCaveat() != "" || f.failsRules()
+		awaitsReplacement := f.isOwn() && needsReplacement
 		step.Result.IsProvisional = awaitsReplacement || f.branchCaveat() != ""
 	}
 	switch f.Record.Ownership() {

@@ -37,7 +37,7 @@ func (r *room) take(c claim, settings *imageupdate.Settings) *Wait {
 	if limit := cmp.Or(configured, int32(defaultFactors[c.priority]*imageupdate.DefaultMaxOpen)); r.open[u.Namespace]+added > limit {
 		return &Wait{
 			Reason: candorv1alpha1.WaitOpenLimit,
-			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). Merge or close one, or raise %s.%s",
+			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). Merge one, close one to decline its version, or raise %s.%s",
 				limit, field, warnAboutDefault(configured > 0, imageupdate.DefaultMaxOpen)),
 		}
 	}

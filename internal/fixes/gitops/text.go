@@ -44,12 +44,16 @@ func plain(text string) string { return unsafeInBranch.ReplaceAllString(text, "-
 func CommitMessage(title, branch string, signOff *forge.Author) string {
 	trailers := branchTrailer(branch)
 	if signOff != nil {
-		trailers = fmt.Sprintf("Signed-off-by: %s <%s>\n%s", signOff.Name, signOff.Email, trailers)
+		trailers = signOffTrailer(signOff) + "\n" + trailers
 	}
 	if runes := []rune(title); len(runes) > maxLine {
 		title = strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
 	}
 	return title + "\n\n" + trailers
+}
+
+func signOffTrailer(author *forge.Author) string {
+	return fmt.Sprintf("Signed-off-by: %s <%s>", author.Name, author.Email)
 }
 
 // IsOwnCommit reports whether a message is the result of CommitMessage.

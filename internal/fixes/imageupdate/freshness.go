@@ -5,13 +5,14 @@ package imageupdate
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
 const (
-	// ProofLifetime is how long a scan supports a new pull request.
+	// ProofLifetime is how long a scan supports a new pull request, and the age at which it is repeated for one that could be ready.
 	ProofLifetime = 24 * time.Hour
 	// maxDeferral is the age at which a vulnerability without a fix outdates a scan too.
 	maxDeferral = 7 * 24 * time.Hour
@@ -75,6 +76,24 @@ func NeedsRecheck(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	}
 	// The proposal keeps its old verdict until all candidates have new ones.
 	return !IsJudged(u) || !IsScanCurrent(u) || ageOf(u, *u.Status.Offer(), now) >= ProofLifetime
+}
+
+// IndexOf returns the index of the candidate that has the same version and images as c, or -1.
+func IndexOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) int {
+	return slices.IndexFunc(u.Status.Candidates, func(listed candorv1alpha1.Candidate) bool { return IsSame(&listed, c) })
+}
+
+// ExpireVerdict removes c's verdict from u's candidates once it has reached the ProofLifetime, so that PlanScan repeats only that scan. The
+// offer keeps its verdict meanwhile.
+func ExpireVerdict(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, now time.Time) {
+	i := IndexOf(u, c)
+	if i < 0 || u.Status.Scan == nil || IsScanRunning(u) {
+		return
+	}
+
+	if listed := u.Status.Candidates[i]; listed.Verdict.IsGain() && ageOf(u, listed, now) >= ProofLifetime {
+		u.Status.Candidates[i] = WithoutVerdict(listed)
+	}
 }
 
 func isRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {

@@ -4,7 +4,10 @@
 package judgment
 
 import (
+	"slices"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // JudgedCommit returns the commit at which the pull request that a status describes changes nothing but the update. The result is empty if
@@ -32,4 +35,17 @@ func JudgedCommit(pr *candorv1alpha1.PullRequestStatus) string {
 // mayChangeMore reports whether the recorded pull request may have changes that Candor has neither made nor had scanned.
 func (r *Row) mayChangeMore() bool {
 	return r.record.Ownership() != candorv1alpha1.OwnPullRequest && JudgedCommit(&r.record) == ""
+}
+
+// followsDecline reports whether a user has closed or reverted another update from the running version. Closing a major update is the usual
+// way to postpone it, and is no objection to a fix.
+func (r *Row) followsDecline() bool {
+	return slices.ContainsFunc(r.record.DeclinedTags, func(version string) bool {
+		return !imageupdate.IsOtherMajor(r.Update, version) || imageupdate.FindDecline(&r.record, version).Reverted
+	})
+}
+
+// lacksEvidence reports whether a program must not merge the recorded pull request, even if the server has no conflict or failed check.
+func (r *Row) lacksEvidence() bool {
+	return r.mayChangeMore() || r.followsDecline() || r.record.Caveat == candorv1alpha1.CaveatRetitled || r.isUnconfirmed()
 }

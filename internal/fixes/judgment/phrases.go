@@ -4,6 +4,7 @@
 package judgment
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -11,7 +12,10 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-const doNotMerge = "Do not merge"
+const (
+	doNotMerge = "Do not merge"
+	timeFormat = "2006-01-02 15:04 UTC"
+)
 
 // Phrase is a next step without the link to its pull request.
 type Phrase struct {
@@ -37,7 +41,7 @@ func (r *Row) Step() Phrase {
 
 // Format fills in a text of the row's Rule.
 func (r *Row) Format(text, update string) string {
-	return strings.NewReplacer("{update}", update, "{end}", r.End.UTC().Format("2006-01-02 15:04 UTC")).Replace(text)
+	return strings.NewReplacer("{update}", update, "{end}", r.End.UTC().Format(timeFormat)).Replace(text)
 }
 
 func phrase(before, after string) func(*Row) Phrase {
@@ -90,6 +94,13 @@ func describeUnreadableChecks(*Row) Phrase {
 	return Phrase{
 		Before: "Look at the checks of", After: " before you merge it",
 		Advice: "Candor cannot read the checks, and kubectl candor check names the permission.",
+	}
+}
+
+func describeUnconfirmed(r *Row) Phrase {
+	return Phrase{
+		Before: doNotMerge, After: " before Candor has checked its image again",
+		Advice: cmp.Or(r.readiness().Message, "If that takes more than a few minutes, run kubectl candor check."),
 	}
 }
 

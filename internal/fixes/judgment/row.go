@@ -45,6 +45,8 @@ type Row struct {
 	stored candorv1alpha1.PullRequestJudgment
 	// now is zero for a reader, which leaves the rules that need a clock to the stored judgment.
 	now time.Time
+	// readTime is the clock of a reader who acts at once. It is zero for a message, which is read later.
+	readTime time.Time
 	// record is empty unless the rules about caveats apply.
 	record candorv1alpha1.PullRequestStatus
 	// isOutdated and hasUnknownObjection are set for a reader who cannot print the stored judgment.

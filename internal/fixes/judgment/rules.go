@@ -28,6 +28,12 @@ const (
 // ReasonOtherChanges means that a pull request may change more than the update that Candor has had scanned.
 const ReasonOtherChanges = "OtherChanges"
 
+// ReasonUnconfirmed means that the scan of a pull request's image, or the check of its tag, is no longer recent.
+const ReasonUnconfirmed = "Unconfirmed"
+
+// ReasonEarlierDecline means that a user has closed or reverted another update of the same value in Git.
+const ReasonEarlierDecline = "EarlierDecline"
+
 // ForbidsMerge reports whether not even a person should merge the pull request now.
 func (e Effect) ForbidsMerge() bool { return e != Allow && e != Review }
 
@@ -117,7 +123,9 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatWithdrawn, Forbid, phrase(doNotMerge, ", whose version may no longer be in the registry")),
 	onCaveat(candorv1alpha1.CaveatSuperseded, Forbid, phrase(doNotMerge, ", because another version supersedes it")),
 	onCaveat(candorv1alpha1.CaveatOutdated, Forbid, phrase(doNotMerge, ", which no longer matches its scan")),
-	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it")),
+	onCaveat(candorv1alpha1.CaveatRetargeted, Forbid, phrase(doNotMerge, ", whose base branch is not the one that Candor has judged")),
+	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it to decline this version")),
+	onCaveat(candorv1alpha1.CaveatRetitled, Review, phrase("Review", ", whose text a user has edited")),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
 	{
 		Effect:  Forbid, // another version of Candor has stored a value that no other rule has
@@ -156,11 +164,21 @@ var rules = []Rule{
 		step:    phrase("Review the other changes in", " before you merge it"),
 	},
 	{
+		Effect: Review, Reason: ReasonEarlierDecline,
+		applies: (*Row).followsDecline,
+		step:    phrase("Review", " before you merge it, because a user has closed or reverted an earlier update"),
+	},
+	{
 		Effect:  Review,
 		applies: func(r *Row) bool { return r.record.Draft },
 		step:    phrase("Mark the draft", " as ready, and merge it"),
 	},
 	onCaveat(candorv1alpha1.CaveatChecksUnreadable, Review, describeUnreadableChecks),
+	{
+		Effect: Wait, Reason: ReasonUnconfirmed, // it is last, because Candor renews the evidence only if nothing else is missing
+		applies: (*Row).isUnconfirmed,
+		step:    describeUnconfirmed,
+	},
 	{
 		Objection: candorv1alpha1.ObjectionNone, Effect: Allow, State: candorv1alpha1.UpdatePullRequestOpen,
 		applies: func(*Row) bool { return true },

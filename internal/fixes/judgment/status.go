@@ -88,7 +88,7 @@ func ReadRecorded(u *candorv1alpha1.ImageUpdate) *Row {
 func ReadState(u *candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdateState {
 	r := ReadRecorded(u)
 	whole := r.WithCaveat()
-	isUnsafe := whole.IsWarning() || whole.mayChangeMore()
+	isUnsafe := whole.IsWarning() || whole.lacksEvidence()
 	if r.Effect == Allow && isUnsafe {
 		return ""
 	}
@@ -107,6 +107,12 @@ func (r Row) WithCaveat() *Row {
 		}
 	}
 	return &r
+}
+
+// At is like WithCaveat, but also requires evidence that is current at the given time. If that time is zero, the manager's last check decides.
+func (r Row) At(now time.Time) *Row {
+	r.readTime = now
+	return r.WithCaveat()
 }
 
 // read sets the Rule of the stored objection. Only a current judgment can advise a merge, because a reader does not see the other images.

@@ -160,20 +160,28 @@ func (c *check) compare(ctx context.Context, commit string) error {
 }
 
 // chooseBranch returns the latest commit of the branch to open a pull request for, or "" if that branch must be created. It moves on to
-// the next branch if the pull request that Candor closed has a conflict, or cannot be reopened.
+// the next branch if the pull request that Candor closed has a conflict, lacks the policy's rules, or cannot be reopened.
 func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
-	head, err := c.readOwnBranch(ctx)
-	if err != nil || c.pull == nil {
-		return head, err
+	if c.pull == nil {
+		return c.readOwnBranch(ctx)
 	}
-	if gitops.CanReopen(c.pull, c.update) {
-		if head == "" {
-			return "", nil
-		}
-		if err := c.compare(ctx, head); err != nil || c.fit == gitops.Fits {
-			return head, err
+
+	head, err := c.readBranch(ctx)
+	if err != nil {
+		return "", err
+	}
+
+	isReusable := gitops.IsOwnCommit(head.Message, c.record.Branch) && gitops.FollowsRules(head.Message, c.settings.Rules)
+	switch {
+	case !gitops.CanReopen(c.pull, c.update):
+	case head.ID == "":
+		return "", nil
+	case isReusable:
+		if err := c.compare(ctx, head.ID); err != nil || c.fit == gitops.Fits {
+			return head.ID, err
 		}
 	}
+
 	c.recordEdit()
 	c.record.Branch = next
 	return c.readOwnBranch(ctx)

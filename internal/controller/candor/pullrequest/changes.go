@@ -26,24 +26,30 @@ func setsVersion(ctx context.Context, tree *forge.Tree, places []manifest.Place,
 	return true, nil
 }
 
-// changesOnly reports whether a pull request changes nothing but an image's version in the places. The image can be empty. A failed request
-// is repeated in the next check. Changes that stay unreadable then need a review, so that they do not hold up Candor's own fix.
+// changesOnly reports whether a pull request changes nothing but an image's version in the places. The image can be empty.
 func changesOnly(ctx context.Context, git *gitaccess.Session, pull *forge.PullRequest, places []manifest.Place, image manifest.Image) (bool, error) {
 	if image == (manifest.Image{}) {
 		return false, nil
 	}
 
+	lines, err := listChangedLines(ctx, git, pull)
+	return manifest.ChangesOnly(lines, places, image), err
+}
+
+// listChangedLines lets the next check repeat a failed request. Changes that stay unreadable yield no lines, so that they need a review
+// instead of holding up Candor's own fix.
+func listChangedLines(ctx context.Context, git *gitaccess.Session, pull *forge.PullRequest) ([]string, error) {
 	lines, err := git.Repository.ListChangedLines(ctx, pull)
 	if err == nil {
-		return manifest.ChangesOnly(lines, places, image), nil
+		return lines, nil
 	}
 
 	failure := git.Explain("read the changes of pull request "+gitops.URL(pull), err)
 	isFirstOutage := failure.Reason == candorv1alpha1.ReasonGitUnavailable && gitops.Condition(git.Update).Reason != failure.Reason
 	if isFirstOutage || failure.Reason == candorv1alpha1.ReasonGitRateLimited {
-		return false, failure
+		return nil, failure
 	}
 
 	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", gitops.URL(pull))
-	return false, nil
+	return nil, nil
 }

@@ -16,6 +16,7 @@ import (
 
 // openList has the open pull requests for the base branch. Anyone can open one from a fork, so it has none of those.
 type openList struct {
+	base  string
 	pulls []*forge.PullRequest
 	// isShared is true if another check has read the list.
 	isShared bool
@@ -31,7 +32,7 @@ func (l *openList) find(number int64) *forge.PullRequest {
 // update replaces an item with a more recent reading.
 func (l *openList) update(pull *forge.PullRequest) {
 	l.pulls = slices.DeleteFunc(slices.Clone(l.pulls), func(p *forge.PullRequest) bool { return p.Number == pull.Number })
-	if pull.State == forge.Open {
+	if pull.State == forge.Open && pull.Base == l.base {
 		l.pulls = append(l.pulls, pull)
 	}
 }
@@ -43,7 +44,7 @@ func (c *check) listOpen(ctx context.Context, mayShare bool) error {
 	}
 	pulls, isShared, err := c.git.ListOpen(ctx, mayShare)
 	if err == nil {
-		c.open = &openList{pulls, isShared}
+		c.open = &openList{c.git.Base, pulls, isShared}
 	}
 	return err
 }
@@ -233,11 +234,7 @@ func (c *check) observeExternal(ctx context.Context, pull *forge.PullRequest) (e
 
 // findRefusal records an earlier pull request from a user or another tool, if a user has closed or reverted it for the proposed version.
 // Candor may never have seen it open. If Candor has had a pull request for that version too, a closed one was probably its duplicate.
-func (c *check) findRefusal(ctx context.Context, hadOwn bool) error {
-	pulls, err := c.git.ListClosed(ctx)
-	if err != nil {
-		return err
-	}
+func (c *check) findRefusal(ctx context.Context, pulls []*forge.PullRequest, hadOwn bool) error {
 	proposal, compared := c.update.Status.Offer(), 0
 	for _, pull := range pulls {
 		isDuplicate := pull.State == forge.Closed && hadOwn

@@ -52,13 +52,42 @@ func (c *check) propose(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := c.findRefusal(ctx, pull != nil); err != nil || c.isExternal() {
+	ended, err := c.git.ListClosed(ctx)
+	if err != nil {
+		return err
+	}
+	if err := c.findRefusal(ctx, ended, pull != nil); err != nil || c.isExternal() {
+		return err
+	}
+	if err := c.findRollbacks(ctx, ended); err != nil || c.record.Declines(c.update.Status.Offer()) {
 		return err
 	}
 	if wait := gitops.AwaitVerdicts(c.facts()); wait != nil {
 		return wait
 	}
 	return c.openPullRequest(ctx, head)
+}
+
+// findRollbacks records the newer versions that merged pull requests have given the edit's value. No ImageUpdate sees such a revert if it
+// comes days later, or goes to another version.
+func (c *check) findRollbacks(ctx context.Context, ended []*forge.PullRequest) error {
+	compared := 0
+	for _, pull := range ended {
+		versions := gitops.ListRollbacks(c.update, c.record, pull)
+		if len(versions) == 0 || compared == candorv1alpha1.MaxOtherPullRequests {
+			continue
+		}
+		compared++
+
+		image, err := c.findVersion(ctx, pull, versions)
+		if err != nil {
+			return err
+		}
+		if image.Tag != "" {
+			c.record = gitops.RolledBack(c.record, pull, image.Tag)
+		}
+	}
+	return nil
 }
 
 func (c *check) title(ctx context.Context) (string, error) {

@@ -102,14 +102,12 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen:
 	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull) && !gitops.HasOutdatedObstacle(c.update, pull.Body):
 	default:
-		head, err := c.readBranch(ctx)
-		if err != nil {
+		if err := c.observeBranch(ctx, pull); err != nil {
 			return err
 		}
-		c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
-		if !c.isOwn() { // a user may have changed the version
-			c.base.IsUnchanged = false
-		}
+	}
+	if pull.State == forge.Open {
+		c.record = gitops.ObserveTarget(c.record, pull, c.git.Base)
 	}
 	c.pull = pull
 	if hasNewCommit := c.record.Checks != nil && c.record.Checks.Commit != pull.Commit; hasNewCommit && !c.isOwn() {
@@ -120,6 +118,32 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	c.record.Draft = pull.IsDraft && pull.State == forge.Open
 	if p := gitops.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
 		c.record.ScanHash = gitops.ScanHash(p) // the description's scan is unknown, so only later changes count
+	}
+	return nil
+}
+
+// observeBranch records the latest commit of an open pull request that Candor opened, and whether a user has changed it.
+func (c *check) observeBranch(ctx context.Context, pull *forge.PullRequest) error {
+	head, err := c.readBranch(ctx)
+	if err != nil {
+		return err
+	}
+
+	if gitops.MayBeUpdated(c.record, pull, head) {
+		lines, err := listChangedLines(ctx, c.git, pull)
+		if err != nil {
+			return err
+		}
+		c.record = gitops.ObserveUpdate(c.record, head.ID, lines)
+		c.base.IsUnchanged = false
+	}
+	if gitops.IsOwnCommit(head.Message, c.record.Branch) {
+		c.record.BreaksRules = !gitops.FollowsRules(head.Message, c.settings.Rules)
+	}
+
+	c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
+	if !c.isOwn() { // a user may have changed the version
+		c.base.IsUnchanged = false
 	}
 	return nil
 }

@@ -47,12 +47,14 @@ func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) e
 		c.record.URL, c.record.Caveat, c.record.Draft = pr.URL, pr.Caveat, pr.Draft
 		c.record.Shared = true
 		c.record.JudgedCommit = judgment.JudgedCommit(pr)
+		c.record.JudgedBranch, c.record.Title = pr.JudgedBranch, pr.Title
 		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
 			"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, holder.Name)
 	}
 	c.recordOther(candidate, pr.Branch)
 	c.record.Shared, c.record.Number = true, pr.Number
 	c.record.JudgedCommit = judgment.JudgedCommit(pr)
+	c.record.Title = pr.Title
 	if err := c.refresh(ctx); err != nil {
 		return err
 	}
@@ -83,5 +85,5 @@ func awaitHolder() *fault.Fault {
 
 func (c *check) conflict(branch string) *fault.Fault {
 	return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
-		"The pull request for branch %s already changes this value. Merge or close it.", branch)
+		"The pull request for branch %s already changes this value. Merge it, or close it to decline its version.", branch)
 }

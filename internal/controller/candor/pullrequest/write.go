@@ -38,11 +38,20 @@ func (c *check) revise(ctx context.Context) error {
 	return c.observe(ctx, pull)
 }
 
-// close closes the open pull request.
+// close closes the open pull request, unless a reviewer has requested changes. The next pull request would lack that objection.
 func (c *check) close(ctx context.Context, cause string) error {
 	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
 	}
+
+	switch isBlocked, err := c.git.Repository.HasChangeRequest(ctx, c.record.Number); {
+	case err != nil:
+		return c.git.Explain("read the reviews of the pull request", err)
+	case isBlocked:
+		c.record.LeftAlone = true
+		return nil
+	}
+
 	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, gitops.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
 	if err != nil {
 		return c.git.Explain("close the pull request", err)

@@ -119,8 +119,10 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.skipIgnoredRelease,
 		r.trackAdditions,
 		r.dateEarlierOffer,
+		r.renewScan,
 		r.scanCandidates,
 		r.propose,
+		r.renewReadiness,
 		r.dateLaterRelease,
 	} {
 		if err := step(ctx, p); err != nil {
@@ -148,7 +150,9 @@ var silentReasons = []string{
 // conclude sets status.state to match the result.
 func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
 	u.Status.State = nextstep.SummarizeState(u, result.Reason)
-	result.Silent = slices.Contains(silentReasons, result.Reason)
+
+	confirmsPullRequest := result.Reason == candorv1alpha1.ReasonProposed && u.Status.State == candorv1alpha1.UpdatePullRequestOpen
+	result.Silent = confirmsPullRequest || slices.Contains(silentReasons, result.Reason)
 	return result
 }
 
@@ -187,6 +191,7 @@ func concernsOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
 // withdraw removes the proposal and cancels a running scan.
 func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	u.Status.SetOffer(nil)
+	u.Status.Readiness = nil
 	u.Status.ScanRequestTime = metav1.Time{}
 	r.slots.leave(u)
 	return r.cancelScan(ctx, u)

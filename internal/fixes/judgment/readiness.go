@@ -1,0 +1,115 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package judgment
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+)
+
+const (
+	// TagCheckInterval is the time between two checks of the tags in a pull request that could be ready.
+	TagCheckInterval = 10 * time.Minute
+	// TagCheckLifetime is the longest time in which a tag can move while its pull request stays ready.
+	TagCheckLifetime = 15 * time.Minute
+	// ScanLifetime is how long a scan supports a merge. Candor repeats it after half that time, so a short outage delays no merge.
+	ScanLifetime = 2 * imageupdate.ProofLifetime
+
+	maxReadinessMessage = 1024
+)
+
+// FindClaimed returns the candidate of u's open pull request, if only the age of its evidence can keep it from being ready. Otherwise, it
+// returns nil.
+func FindClaimed(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	if pr := u.Status.PullRequest; !isRecordedOpen(pr) || pr.URL == "" {
+		return nil
+	}
+
+	r := ReadRecorded(u).WithCaveat()
+	if r.Effect != Allow && r.Reason != ReasonUnconfirmed {
+		return nil
+	}
+	return r.Candidate
+}
+
+// IsTagCheckDue reports whether the stored readiness, which can be nil, is old or describes other images or another scan than c's.
+func IsTagCheckDue(stored *candorv1alpha1.Readiness, c *candorv1alpha1.Candidate, now time.Time) bool {
+	if stored == nil || stored.CandidateHash != hashCandidate(c) {
+		return true
+	}
+
+	age := now.Sub(stored.CheckTime.Time)
+	return age >= TagCheckInterval || age < -TagCheckInterval // a manager with a fast clock has stored it
+}
+
+// TagCheck is what the registry has responded for the tags of a candidate.
+type TagCheck struct {
+	// HasMoved is true if a tag refers to another image than the scanned one, or to none.
+	HasMoved bool
+	// Err is set if the registry could not be read.
+	Err error
+}
+
+// NewReadiness returns the value for status.readiness after a check of c's tags. stored can be nil.
+func NewReadiness(stored *candorv1alpha1.Readiness, c *candorv1alpha1.Candidate, check TagCheck, now time.Time) *candorv1alpha1.Readiness {
+	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(now), CandidateHash: hashCandidate(c)}
+	scanEnd := c.ScanTime.Add(ScanLifetime)
+
+	switch {
+	case check.HasMoved:
+		next.Message = "A tag no longer refers to the scanned image."
+	case c.ScanTime.IsZero():
+		next.Message = "The image awaits its next scan."
+	case !now.Before(scanEnd):
+		next.Message = fmt.Sprintf("The last complete scan is from %s. If no other follows, run kubectl candor check.",
+			c.ScanTime.UTC().Format(timeFormat))
+	case check.Err != nil:
+		next.Message = fault.OneLine("Candor cannot check the tag. "+check.Err.Error(), maxReadinessMessage)
+		if stored != nil && stored.CandidateHash == next.CandidateHash && now.Before(stored.EndTime.Time) {
+			next.EndTime = stored.EndTime
+		}
+	default:
+		next.EndTime = metav1.NewTime(slices.MinFunc([]time.Time{scanEnd, now.Add(TagCheckLifetime)}, time.Time.Compare))
+	}
+	return next
+}
+
+func hashCandidate(c *candorv1alpha1.Candidate) string {
+	fields := []string{c.Version(), fmt.Sprint(c.ScanTime.Unix())}
+	for _, change := range imageupdate.Changes(candorv1alpha1.Artifact{}, *c) {
+		fields = append(fields, change.To.Digest)
+	}
+	return imageupdate.Hash(fields...)
+}
+
+// readiness returns the stored readiness if it describes the row's candidate. Otherwise, the result is empty.
+func (r *Row) readiness() candorv1alpha1.Readiness {
+	stored := r.Update.Status.Readiness
+	if stored == nil || stored.CandidateHash != hashCandidate(r.scanned()) {
+		return candorv1alpha1.Readiness{}
+	}
+	return *stored
+}
+
+// ReadyUntil returns the time when the evidence for a merge ends. It is zero if there is none.
+func (r *Row) ReadyUntil() time.Time { return r.readiness().EndTime.UTC() }
+
+// isUnconfirmed is false for a reader without a clock until a check has failed. The message about a new pull request can precede that check.
+func (r *Row) isUnconfirmed() bool {
+	switch {
+	case r.record.URL == "":
+		return false
+	case r.readTime.IsZero():
+		return r.ReadyUntil().IsZero() && r.readiness().CandidateHash != ""
+	default:
+		return !r.readTime.Before(r.ReadyUntil())
+	}
+}

@@ -1,0 +1,381 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package fixes_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/needs"
+)
+
+const (
+	// maxAdvisories is the number of IDs that the KEV catalog of the simulation lists.
+	maxAdvisories = 200
+	// pollTime covers Candor's next check of the Git server, and is longer than the time in which a tag can move unnoticed.
+	pollTime = 16 * time.Minute
+)
+
+// build is an image in the registry, with the vulnerabilities that are public now.
+type build struct {
+	candorv1alpha1.Artifact
+	ids []string
+	// scanned is the time of the last scan that Candor requested, and scannedIDs is its result.
+	scanned    time.Time
+	scannedIDs []string
+}
+
+// service is a workload, and what its publisher and its team have done.
+type service struct {
+	team
+	image string
+	// tags has the image to which each tag refers now, and releases lists the tags, oldest first.
+	tags     map[string]*build
+	releases []string
+	running  *build
+	// beforeMerge is the tag that the job's last merge has replaced, or empty.
+	beforeMerge string
+	// objection is what a person has done against the updates. It ends when a person sets a version.
+	objection string
+}
+
+// weeks plays publishers, people, CI, a deployer and a scanner around the manager, the plugin and the script that merges fixes.
+type weeks struct {
+	platform
+	random   *rand.Rand
+	git      *gitserver.Server
+	services []*service
+	builds   map[string]*build
+	// scannedJobs holds the Jobs that the scanner has seen.
+	scannedJobs   sets.Set[types.UID]
+	isScannerDown bool
+	advisories    int
+	// counts has the number of events by name.
+	counts map[string]int
+}
+
+func advisoryID(n int) string { return fmt.Sprint("CVE-2099-", 7000+n) }
+
+func startWeeks(ctx context.Context, seed uint64) *weeks {
+	w := &weeks{
+		platform: newPlatform(ctx, candorv1alpha1.ClusterFixes{}), random: rand.New(rand.NewPCG(seed, 0)),
+		git:    gitserver.StartGitHub(GinkgoTB(), map[string]string{"README.md": "Manifests\n"}),
+		builds: map[string]*build{}, scannedJobs: sets.New[types.UID](), counts: map[string]int{},
+	}
+	w.git.CreateBranch("production")
+	w.git.SetMergeRules(gitserver.MergeRules{RequiresCheck: true, RequiresUpToDate: true, RequiresSquash: true})
+
+	var entries []string
+	for n := range maxAdvisories {
+		entries = append(entries, fmt.Sprintf(`{"cveID": %q, "dateAdded": %q}`, advisoryID(n), clock.Now().Format(time.DateOnly)))
+	}
+	catalog := `{"vulnerabilities": [` + strings.Join(entries, ",") + `]}`
+	Expect(os.WriteFile(filepath.Join(options.ExploitData.Dir, catalogFile), []byte(catalog), 0o600)).To(Succeed())
+
+	for _, name := range []string{"cart", "search", "mail"} {
+		s := &service{team: w.join(ctx), image: name, tags: map[string]*build{}}
+		s.running = w.publish(s)
+		s.deployWithArgo(ctx, w.git, s.running.Artifact)
+		w.services = append(w.services, s)
+	}
+	w.applySetup(ctx, w.git, setupFile)
+	return w
+}
+
+// pushBuild gives each image the same old build date, so that only the minimum age of new tags holds up a merge.
+func (w *weeks) pushBuild(s *service, tag string) *build {
+	b := &build{Artifact: s.release(s.image, tag, time.Date(2026, time.January, 1, 0, 0, 0, 0, time.UTC))}
+	s.tags[tag], w.builds[b.Digest] = b, b
+	return b
+}
+
+func (w *weeks) publish(s *service) *build {
+	s.releases = append(s.releases, fmt.Sprint("1.0.", len(s.releases)))
+	return w.pushBuild(s, s.newest())
+}
+
+func (s *service) newest() string { return s.releases[len(s.releases)-1] }
+
+// disclose publishes an exploited vulnerability. Only later scans report it.
+func (w *weeks) disclose(affected ...*build) {
+	id := advisoryID(w.advisories)
+	w.advisories++
+	for _, b := range affected {
+		b.ids = append(b.ids, id)
+		w.registry.SetVulnerabilities(b.Artifact, imageWith(b.ids...).Vulnerabilities)
+	}
+}
+
+func (w *weeks) discloseAndFix(ctx context.Context, s *service) {
+	w.disclose(slices.Collect(maps.Values(s.tags))...)
+	w.publish(s)
+	s.run(ctx, s.image, s.running.Artifact)
+}
+
+func (w *weeks) tagIn(branch string, s *service) string {
+	manifest := strings.TrimSpace(w.git.File(branch, s.image+"/app.yaml"))
+	return manifest[strings.LastIndex(manifest, ":")+1:]
+}
+
+func (w *weeks) setTag(s *service, tag string) {
+	file := s.image + "/app.yaml"
+	w.git.Commit("main", map[string]string{file: strings.Replace(w.git.File("main", file), ":"+w.tagIn("main", s)+"\n", ":"+tag+"\n", 1)})
+	s.beforeMerge = ""
+}
+
+func (w *weeks) listOpen(s *service) []gitserver.PullRequest {
+	return slices.DeleteFunc(w.git.PullRequests(), func(p gitserver.PullRequest) bool {
+		return p.State != "open" || !strings.HasPrefix(p.Branch, "candor/"+s.image)
+	})
+}
+
+// listEvents returns what can happen to a service now, by name.
+func (w *weeks) listEvents(ctx context.Context, s *service) map[string]func() {
+	events := map[string]func(){"exploit": func() { w.discloseAndFix(ctx, s) }}
+	object := func(name string, act func()) {
+		events[name] = func() {
+			s.objection = name
+			act()
+			w.discloseAndFix(ctx, s) // Candor then has another version to offer
+		}
+	}
+
+	if s.objection != "" {
+		events["a person updates"] = func() {
+			for _, p := range w.listOpen(s) {
+				w.git.Close(p.Number)
+			}
+			w.setTag(s, w.publish(s).Tag)
+			s.objection = ""
+		}
+		return events
+	}
+
+	if s.beforeMerge != "" {
+		object("revert", func() { w.setTag(s, s.beforeMerge) })
+	}
+	for _, p := range w.listOpen(s) {
+		tag := w.tagIn(p.Branch, s)
+		events["backdoor"] = func() { w.disclose(s.tags[tag]) }
+		events["push"] = func() { w.pushAgain(s, tag) }
+		object("closing", func() { w.git.Close(p.Number) })
+		object("request for changes", func() { w.git.AddReview(p.Number, 7, gitserver.ChangesRequested) })
+		object("other base", func() { w.git.ChangeBase(p.Number, "production") })
+		object("other title", func() { w.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Title = "Wait: " + p.Title }) })
+	}
+	return events
+}
+
+func (w *weeks) pushAgain(s *service, tag string) {
+	ids := s.tags[tag].ids
+	b := w.pushBuild(s, tag)
+	b.ids = slices.Clone(ids)
+	w.registry.SetVulnerabilities(b.Artifact, imageWith(b.ids...).Vulnerabilities)
+}
+
+// play takes one of the rarest possible events, so that a few weeks have all of them.
+func (w *weeks) play(events map[string]func()) {
+	names := slices.Sorted(maps.Keys(events))
+	w.random.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
+	name := slices.MinFunc(names, func(a, b string) int { return w.counts[a] - w.counts[b] })
+
+	GinkgoWriter.Println(clock.Now().Format(time.DateTime), name)
+	w.counts[name]++
+	events[name]()
+}
+
+func (w *weeks) deploy(ctx context.Context) {
+	for _, s := range w.services {
+		tag := w.tagIn("main", s)
+		if tag == s.running.Tag {
+			continue
+		}
+
+		s.running = s.tags[tag]
+		workload := builder.StatefulSet(s.name, s.image)
+		Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(workload), workload)).To(Succeed())
+		workload.Spec.Template.Spec.Containers[0].Image = s.running.Registry + "/" + s.image + ":" + tag
+		Expect(cluster.Client.Update(ctx, workload)).To(Succeed())
+		s.run(ctx, s.image, s.running.Artifact)
+	}
+}
+
+func (w *weeks) scan(ctx context.Context) {
+	for _, job := range w.jobs(ctx) {
+		if _, digest, _ := strings.Cut(job.Spec.Template.Spec.Containers[0].Image, "@"); !w.scannedJobs.Has(job.UID) {
+			w.scannedJobs.Insert(job.UID)
+			w.builds[digest].scanned, w.builds[digest].scannedIDs = clock.Now(), slices.Clone(w.builds[digest].ids)
+		}
+	}
+	Expect(w.registry.ScanJobs(ctx, cluster.Client, w.name)).To(Succeed())
+}
+
+// pass lets time go by, and then lets the manager and the scanner finish their work, unless they are down.
+func (w *weeks) pass(ctx context.Context, d time.Duration) {
+	w.deploy(ctx)
+	clock.Step(d)
+	if running == nil {
+		return
+	}
+
+	awaitSuccess(5*time.Second, func(g Gomega) {
+		running.Settle(ctx)
+		if !w.isScannerDown {
+			w.scan(ctx)
+			g.Expect(w.listScanning(ctx)).To(BeEmpty())
+		}
+	})
+}
+
+func (w *weeks) listScanning(ctx context.Context) []candorv1alpha1.ImageUpdate {
+	var updates candorv1alpha1.ImageUpdateList
+	Expect(cluster.Client.List(ctx, &updates)).To(Succeed())
+	return slices.DeleteFunc(updates.Items, func(u candorv1alpha1.ImageUpdate) bool {
+		return u.Spec.ClusterPolicy != w.policy.Name || u.Status.ScanRequestTime.IsZero()
+	})
+}
+
+var readyUntil = regexp.MustCompile(`"readyUntil": ?"[^"]+"`)
+
+// runJob lets CI pass, runs the guide's command, and checks each merge against what has truly happened.
+func (w *weeks) runJob(ctx context.Context) {
+	for _, p := range w.git.PullRequests() {
+		w.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = "success" })
+	}
+	before := map[*service]string{}
+	for _, s := range w.services {
+		before[s] = w.tagIn("main", s)
+	}
+
+	// The script reads the real clock. Only the plugin's clock is under test here, so the script gets claims that have not ended.
+	later, err := json.Marshal(time.Now().Add(time.Hour).UTC().Truncate(time.Second))
+	Expect(err).NotTo(HaveOccurred())
+	rows := readyUntil.ReplaceAllString(runPlugin(ctx, "updates", "-A", "-o", "json"), `"readyUntil": `+string(later))
+
+	script := exec.CommandContext(ctx, "bash", "../../../config/samples/merge-exploit-fixes.sh", "github", w.git.URL+"/shop/deploy")
+	script.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + gitserver.Token, "ALLOW_NEW=true"}
+	script.Stdin = strings.NewReader(rows)
+	output, _ := script.CombinedOutput()
+	GinkgoWriter.Printf("%s %s", clock.Now().Format(time.DateTime), output)
+
+	Expect(w.git.PullRequests()).NotTo(ContainElement(And(HaveField("State", "merged"), HaveField("Base", Not(Equal("main"))))))
+	for _, s := range w.services {
+		if tag := w.tagIn("main", s); tag != before[s] {
+			w.verifyMerge(s, s.tags[tag])
+			s.beforeMerge = before[s]
+		}
+	}
+}
+
+func (w *weeks) verifyMerge(s *service, merged *build) {
+	w.counts["merge"]++
+	Expect(s.objection).To(BeEmpty(), "the job has overruled a person")
+	Expect(clock.Since(merged.scanned)).To(BeNumerically("<=", 48*time.Hour), "the tag's image has no recent scan")
+	Expect(sets.New(s.running.ids...).HasAll(merged.scannedIDs...)).To(BeTrue(), "the last scan has shown a new exploit")
+}
+
+// endOutages starts whatever is down.
+func (w *weeks) endOutages(ctx context.Context) {
+	w.isScannerDown = false
+	if running == nil {
+		restart(ctx, nil)
+	}
+}
+
+// playOutage lets the job run during an outage, in which the fix gets a backdoor or its tag moves.
+func (w *weeks) playOutage(ctx context.Context) {
+	s := w.services[w.random.IntN(len(w.services))]
+	w.discloseAndFix(ctx, s)
+	w.pass(ctx, 7*time.Hour)
+	w.pass(ctx, pollTime)
+
+	w.play(map[string]func(){
+		"outage of the manager": func() {
+			running.Stop()
+			running = nil
+			w.pushAgain(s, s.newest())
+			w.pass(ctx, time.Duration(1+w.random.IntN(30))*time.Hour)
+		},
+		"outage of the scanner": func() {
+			w.isScannerDown = true
+			w.disclose(s.tags[s.newest()])
+			for range 3 {
+				w.pass(ctx, 17*time.Hour)
+			}
+		},
+	})
+	for range 2 {
+		w.runJob(ctx)
+		w.pass(ctx, pollTime)
+	}
+	w.endOutages(ctx)
+}
+
+// verifyProgress gives each service a clean fix and two quiet days, in which the budgets recover.
+func (w *weeks) verifyProgress(ctx context.Context) {
+	for _, s := range w.services {
+		w.discloseAndFix(ctx, s)
+	}
+	for range 2 {
+		w.pass(ctx, 24*time.Hour)
+	}
+
+	for range 2*len(w.services) + 1 { // each merge puts the other branches behind
+		w.pass(ctx, pollTime)
+		w.runJob(ctx)
+	}
+	for _, s := range w.services {
+		if s.objection == "" {
+			Expect(w.tagIn("main", s)).To(Equal(s.newest()), "the fix for %s was not merged", s.image)
+		}
+	}
+}
+
+var _ = DescribeTable("The job merges all fixes, on current evidence and against no person", Label("scenario"), func(ctx SpecContext, seed int) {
+	needs.Program(GinkgoTB(), "jq")
+	needs.Program(GinkgoTB(), "curl")
+	w := startWeeks(ctx, uint64(seed))
+	DeferCleanup(w.endOutages)
+
+	for range 2 {
+		w.verifyProgress(ctx)
+		w.playOutage(ctx)
+
+		for range 12 {
+			s := w.services[w.random.IntN(len(w.services))]
+			w.pass(ctx, time.Duration(6+w.random.IntN(12))*time.Hour)
+			w.pass(ctx, pollTime)
+			w.play(w.listEvents(ctx, s))
+			if w.random.IntN(2) == 0 {
+				w.git.Commit("main", map[string]string{"README.md": clock.Now().String()})
+			}
+
+			w.pass(ctx, pollTime)
+			w.runJob(ctx)
+		}
+	}
+	w.verifyProgress(ctx)
+
+	GinkgoWriter.Println(w.counts)
+	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
+}, Entry("with the seed 1", 1), Entry("with the seed 2", 2))
