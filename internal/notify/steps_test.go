@@ -55,7 +55,7 @@ func TestOnlyAMergedFixThatNeedsAPersonIsInTheDigest(t *testing.T) {
 	s.deliverAfter(day)
 	s.Expect(s.lastText()).To(And(
 		HavePrefix("prod: Digest for team-a: 1 fix merged but not deployed; "),
-		MatchRegexp("Needs a person: .* https://git.example.com/pulls/7 was merged."), Not(ContainSubstring("pulls/8")),
+		MatchRegexp("Needs a person: .*\nPull request https://git.example.com/pulls/7 was merged."), Not(ContainSubstring("pulls/8")),
 	))
 	s.Expect(strings.Count(s.lastText(), "argocd app sync argocd/web")).To(Equal(1))
 }

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -100,7 +99,7 @@ func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Find
 		plan.Warnings = append(plan.Warnings, fmt.Sprintf("The output omits the workload's Finding %s. To see it, name that Finding.", omitted[i].Name))
 	}
 	if triage.HasPackages(f) {
-		plan.Update = s.readUpdates(cmd.Context())[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+		plan.Update = triage.NewUpdate(s.readUpdates(cmd.Context()).For(f))
 	}
 	defer printWarnings(cmd, incompleteList, plan.Warnings)
 	switch {

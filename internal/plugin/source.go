@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/ui"
@@ -88,9 +89,9 @@ func listValid[T any](ctx context.Context, s *source, k *load.Kind) ([]T, error)
 }
 
 // readUpdates ignores errors, because older clusters lack the kind, and no command depends on it.
-func (s *source) readUpdates(ctx context.Context) triage.Updates {
+func (s *source) readUpdates(ctx context.Context) nextstep.Index {
 	updates, _ := listValid[candorv1alpha1.ImageUpdate](ctx, s, load.Updates)
-	return triage.IndexUpdates(updates)
+	return nextstep.NewIndex(updates)
 }
 
 // readPlanner reads the resources that upgrade plans depend on. It requires the permission to list SignalPolicies and Suppressions, and

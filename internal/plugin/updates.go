@@ -19,6 +19,9 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
+// stepRoom is the length in bytes up to which a row keeps the details of its step.
+const stepRoom = 320
+
 func (o *options) newUpdatesCommand() *cobra.Command {
 	var limit int
 	var contexts []string
@@ -123,7 +126,8 @@ func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) er
 		} else if u.IsOverdue {
 			severity += ", overdue"
 		}
-		step, isCut := causes.Shorten(u.Step, u.Title()).Brief(now)
+		sentences, isCut := causes.Shorten(u.Step, u.Title()).Sentences(now).Fit(stepRoom)
+		step := sentences.String()
 		if isCut {
 			step, shortened = step+" …", cmp.Or(shortened, u.Findings[0])
 		}

@@ -38,6 +38,11 @@ const (
 	withYoung    = "candidates: [{" + young + "removed: {total: 1, top: [{id: CVE-1}]}}], "
 	withEarly    = "proposal: {" + young + "removed: " + exploitedSet + "}, "
 	storedRemedy = "The stored remedy."
+
+	withProven     = "candidates: [{tag: v3}, {tag: v2, verdict: Better, removed: " + exploitedSet + "}], "
+	withMerged     = "pullRequest: {state: Merged, tag: v2, url: '" + pullRequestURL + "'}, "
+	withManualSync = "origin: {kind: Application, obstacle: {kind: Application, namespace: argocd, name: web, cause: ManualSync}}, "
+	withOperator   = "advice: {action: ChangeResource, message: Change the resource.}, "
 )
 
 func withOpen(fields string) string {
@@ -111,6 +116,13 @@ func listStepCases() []stepCase {
 		{withProposal + withOpen("digest: earlier") + open, nextstep.Waiting, "has changed"},
 		{withProposal + withOpen("") + withCondition("PullRequest", "False", "NoProposal"), nextstep.Waiting, "checking the proposal"},
 		{withOpen("leftAlone: true") + leftAlone, nextstep.NeedsPerson, "No current scan"},
+		{withProposal + "pullRequest: {state: Declined, tag: v2, declinedTags: [v2], url: '" + pullRequestURL + "'}", nextstep.Declined, "reopen"},
+		{withProposal + withManualSync + withMerged + withCondition("PullRequest", "True", "PullRequestMerged"), nextstep.NeedsPerson, "argocd app sync"},
+		{withProposal + withManualSync + withOpen("") + open, nextstep.Ready, "argocd app sync"},
+		{withProposal + withOperator + withCondition("PullRequest", "False", "ImageNotInGit"), nextstep.NeedsPerson, "Change the resource."},
+		{withProposal + withOperator + withCondition("PullRequest", "False", "OriginNotFound"), nextstep.Blocked, "Change the resource."},
+		{withProposal + withOperator, nextstep.NeedsPerson, "Change the resource."},
+		{withProven + withCondition("Ready", "False", "RegistryRateLimited"), nextstep.Waiting, "image v2 removes 1 exploited"},
 		{withProposal + "pullRequest: {state: Reverted, declinedTags: [v2]}", nextstep.Declined, "reverted"},
 		{withProposal + withCondition("Ready", "True", "Proposed"), nextstep.NeedsPerson, "Deploy the new version"},
 		{withYoung + withCondition("Ready", "True", "TooNew"), nextstep.Waiting, "12:00 UTC"},
@@ -134,6 +146,18 @@ func printEverywhere(t *testing.T, status string, images ...string) map[string]s
 
 // printStatuses is like printEverywhere, but takes a status for each image, and the exploited IDs.
 func printStatuses(t *testing.T, images, statuses []string, exploited ...string) map[string]string {
+	s, target, list := storeStatuses(t, images, statuses, exploited...)
+
+	outputs := map[string]string{"chat": bodies.ChatText(target.Plan(list, noon).Messages[0].Message)}
+	outputs["updates"], _ = s.run(t, "updates", "-A")
+	outputs["fix"], _ = s.run(t, "fix", "deployment/"+list[0].Name, "-n=team-a")
+	page, _ := s.run(t, "export", "-A", "-o=html")
+	outputs["page"] = regexp.MustCompile(`(?s)Fix first.*?</section>`).FindString(page)
+	return outputs
+}
+
+// storeStatuses returns a cluster with a Finding and an ImageUpdate for each image, and a sink that awaits its summary.
+func storeStatuses(t *testing.T, images, statuses []string, exploited ...string) (*storedResources, notify.Target, []*candorv1alpha1.Finding) {
 	g, s := NewWithT(t), &storedResources{}
 	earlier := metav1.NewTime(noon.Add(-time.Hour))
 	target := notify.Target{Policy: &candorv1alpha1.SignalPolicy{}, Sink: candorv1alpha1.Sink{Name: "team", Type: candorv1alpha1.SinkSlack}}
@@ -165,12 +189,7 @@ func printStatuses(t *testing.T, images, statuses []string, exploited ...string)
 		s.put(t, load.Updates, &u)
 		list, target.Updates = append(list, f), append(target.Updates, u)
 	}
-	outputs := map[string]string{"chat": bodies.ChatText(target.Plan(list, noon).Messages[0].Message)}
-	outputs["updates"], _ = s.run(t, "updates", "-A")
-	outputs["fix"], _ = s.run(t, "fix", "deployment/"+list[0].Name, "-n=team-a")
-	page, _ := s.run(t, "export", "-A", "-o=html")
-	outputs["page"] = regexp.MustCompile(`(?s)Fix first.*?</section>`).FindString(page)
-	return outputs
+	return s, target, list
 }
 
 func statesIn(output string) []nextstep.State {
@@ -236,7 +255,7 @@ func TestNoOutputRecommendsAStepForAVulnerabilityThatItLeaves(t *testing.T) {
 func TestACommonCauseOfWaitingIsStatedOnceAndWithoutADate(t *testing.T) {
 	g := NewWithT(t)
 	status := withProposal + "pullRequest: {wait: {reason: Budget}, nextCheckTime: '2031-01-01T00:00:00Z'}, " +
-		strings.Replace(withCondition("PullRequest", "False", "PullRequestLimitReached"), storedRemedy, "The cause. "+storedRemedy, 1)
+		strings.Replace(withCondition("PullRequest", "False", "PullRequestLimitReached"), storedRemedy, strings.Repeat("The cause. ", 10)+storedRemedy, 1)
 	for _, output := range printEverywhere(t, status, "api", "web", "worker") {
 		g.Expect(strings.Count(output, storedRemedy)).To(Equal(1), output)
 		g.Expect(output).NotTo(ContainSubstring("2031"))

@@ -51,8 +51,7 @@ func TestEachVulnerabilityGetsTheReleaseThatRemovesIt(t *testing.T) {
 		g.Expect(remedies.Rows(time.Time{})).To(want.rows, id)
 	}
 
-	brief, _ := nextstep.Of(&u).Brief(time.Time{})
-	g.Expect(brief).To(ContainSubstring("2.0.0"))
+	g.Expect(nextstep.Of(&u).Describe(time.Time{})).To(ContainSubstring("2.0.0"))
 }
 
 func TestTheAdviceForAnImageOfAChartNamesThatImage(t *testing.T) {

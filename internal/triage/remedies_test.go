@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -35,16 +36,28 @@ func TestAProblemMentionsAnUpdateThatAUserCanTake(t *testing.T) {
 		removesA + "conditions: [{type: PullRequest, reason: PullRequestDeclined}]": "^$",
 		"": "^$",
 	} {
-		problems := []Problem{{Namespace: "team-a", Finding: "web"}}
-		IndexUpdates([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", status)}).AddTo(problems)
+		problems := []Problem{{finding: &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"}}}}
+		AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", status)}))
 		NewWithT(t).Expect(problems[0].Reason).To(MatchRegexp(want), status)
 	}
+}
+
+func TestAProblemOmitsTheUpdateOfThePreviousImage(t *testing.T) {
+	u := newUpdate(t, "team-a", "web", removesA)
+	u.Spec.Image.Digest = "previous"
+
+	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"}}
+	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Digest: "current"}}
+
+	problems := []Problem{{finding: f}}
+	AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{u}))
+	NewWithT(t).Expect(problems[0].Update).To(BeNil())
 }
 
 func TestAnUpdateWithoutAProposalGivesTheResultAndTheAdvice(t *testing.T) {
 	u := newUpdate(t, "team-a", "web",
 		"state: NoCandidates, conditions: [{type: Ready, status: 'True', reason: NoCandidates, message: No tags.}], advice: {action: Rebuild, message: Rebuild it.}")
-	NewWithT(t).Expect(IndexUpdates([]candorv1alpha1.ImageUpdate{u})).To(ConsistOf(HaveField("Message", "No tags. Rebuild it.")))
+	NewWithT(t).Expect(describeUpdate(u).Message).To(Equal("No tags. Rebuild it."))
 }
 
 func TestRowsWithDifferentEffectsStayApartAndFollowTheOpenIDs(t *testing.T) {

@@ -174,10 +174,7 @@ func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
 		return updateKey{subject: u.Namespace + " " + chart.Release, to: r.Version}
 	}
 	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, pullRequest: r.PullRequest}
-	key.message = r.Lead.String() + r.Message + r.DescribeLeft() + r.Later
-	for _, other := range r.Others {
-		key.message += other.Sentence.String()
-	}
+	key.message = r.Key()
 	if r.Removed != nil {
 		key.removed = r.Removed.BySeverity
 	}

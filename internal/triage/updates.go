@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -35,58 +34,61 @@ type Update struct {
 	Declined string `json:"-"`
 }
 
-// Updates maps the namespace and name of each Finding to the Update for its image.
-type Updates map[types.NamespacedName]*Update
-
-// IndexUpdates returns the Updates for the Findings that the ImageUpdates list.
-func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
-	index := Updates{}
-	for i := range updates {
-		u := &updates[i]
-		if u.Status.State == candorv1alpha1.UpdateObsolete {
-			continue
-		}
-		step, linked := nextstep.Of(u), imageupdate.WithLinkedOffer(u)
-		update := &Update{
-			Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
-			NextStep: step, PullRequest: step.PullRequest,
-		}
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); linked.Status.Offer() != nil {
-			update.Message = imageupdate.DescribeWithAdvice(linked)
-		} else if ready != nil {
-			update.Message = ready.Message
-			if step.IsAdvice() {
-				update.Message += " " + step.Message
-			}
-		}
-		if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
-			update.Declined = "Candor does not propose " + strings.Join(pr.DeclinedTags, ", ") + " again, because a user closed or reverted the pull request."
-			update.Message += " " + update.Declined
-		}
-		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-		concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-		isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid // Message has the advice
-		if condition != nil && concernsGit && step.State != nextstep.Ready && !isForbidden {
-			update.PullRequestMessage = condition.Message
-		}
-		for _, container := range u.Spec.Containers {
-			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update
-		}
+// NewUpdate describes an item of a nextstep.Index. It returns nil for nil.
+func NewUpdate(indexed *nextstep.Update) *Update {
+	if indexed == nil {
+		return nil
 	}
-	return index
+
+	u, step := indexed.Resource, indexed.Step
+	update := &Update{
+		Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
+		Message: describeSearch(u, step), NextStep: step, PullRequest: step.PullRequest,
+	}
+
+	if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
+		update.Declined = "Candor does not propose " + strings.Join(pr.DeclinedTags, ", ") + " again, because a user closed or reverted the pull request."
+		update.Message += " " + update.Declined
+	}
+
+	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
+	isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid // Message has the advice
+	if condition != nil && concernsGit && step.State != nextstep.Ready && !isForbidden {
+		update.PullRequestMessage = condition.Message
+	}
+	return update
 }
 
-// AddTo sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it was declined.
-func (u Updates) AddTo(problems []Problem) {
+// describeSearch returns the start of Update.Message.
+func describeSearch(u *candorv1alpha1.ImageUpdate, step nextstep.Step) string {
+	linked := imageupdate.WithLinkedOffer(u)
+	ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
+
+	switch {
+	case linked.Status.Offer() != nil:
+		return imageupdate.DescribeWithAdvice(linked)
+	case ready == nil:
+		return ""
+	case step.IsAdvice():
+		return ready.Message + " " + step.Message
+	default:
+		return ready.Message
+	}
+}
+
+// AddUpdates sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it was declined.
+func AddUpdates(problems []Problem, index nextstep.Index) {
 	for i := range problems {
 		p := &problems[i]
-		update := u[types.NamespacedName{Namespace: p.Namespace, Name: p.Finding}]
-		if update == nil || update.NextStep.Candidate == nil {
+		u := index.For(p.Resource())
+		if u == nil || u.Candidate == nil {
 			continue
 		}
-		p.Update = update
-		if step := update.NextStep; step.State != nextstep.Declined {
-			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(step.Candidate), imageupdate.DescribeEffect(step.Candidate))
+
+		p.Update = NewUpdate(u)
+		if u.State != nextstep.Declined {
+			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(u.Candidate), imageupdate.DescribeEffect(u.Candidate))
 		}
 	}
 }

@@ -8,10 +8,14 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
+
+func describeUpdate(u candorv1alpha1.ImageUpdate) *Update {
+	return NewUpdate(&nextstep.Update{Step: nextstep.Of(&u), Resource: &u})
+}
 
 func TestUpdateExplainsAMissingPullRequestOnlyForAProposal(t *testing.T) {
 	g := NewWithT(t)
@@ -19,7 +23,7 @@ func TestUpdateExplainsAMissingPullRequestOnlyForAProposal(t *testing.T) {
 	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}}
 	u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionPullRequest, Message: "Add the host."}}
 	message := func() string {
-		return IndexUpdates([]candorv1alpha1.ImageUpdate{u})[types.NamespacedName{Name: "web"}].PullRequestMessage
+		return describeUpdate(u).PullRequestMessage
 	}
 	g.Expect(message()).To(BeEmpty())
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
@@ -39,6 +43,6 @@ func TestUpdateNamesTheDeclinedTagsBesideALesserProposal(t *testing.T) {
 	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}}
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"1.0.2"}}
-	update := IndexUpdates([]candorv1alpha1.ImageUpdate{u})[types.NamespacedName{Name: "web"}]
+	update := describeUpdate(u)
 	NewWithT(t).Expect(update.Message).To(ContainSubstring("does not propose 1.0.2 again"))
 }

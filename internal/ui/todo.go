@@ -6,7 +6,6 @@ package ui
 import (
 	"path"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -59,17 +58,22 @@ type task struct {
 	Notes []note
 }
 
-// note has either an Update or a Text.
+// note has an Update, or says what an update leaves.
 type note struct {
 	// Image is set if the Action has several, and for the advice to rebuild.
 	Image  string
 	Update *update
-	Text   string
+	Left   nextstep.Sentences
+	// EndOfLife can be empty.
+	EndOfLife string
 }
 
 func (n note) advisesRebuild() bool {
 	return n.Update != nil && n.Update.IsAdvice() && n.Update.Reason == string(candorv1alpha1.AdviceRebuild)
 }
+
+// isRoutine reports whether the page can fold the note. It must not hide a pull request.
+func (n note) isRoutine() bool { return n.advisesRebuild() && n.Update.Rival() == nil }
 
 // AreFixesOff reports whether the page should explain how to enable fixes.
 func (v *view) AreFixesOff() bool {
@@ -105,7 +109,7 @@ func (v *view) listTodo() todo {
 		} else {
 			t.Action = a
 			for _, n := range v.listNotes(a, causes) {
-				if n.advisesRebuild() {
+				if n.isRoutine() {
 					rebuilds = append(rebuilds, n)
 				} else {
 					t.Notes = append(t.Notes, n)
@@ -126,7 +130,7 @@ func (v *view) newTaskUpdate(t *nextstep.Task, causes nextstep.Causes) *update {
 	for _, f := range t.Findings {
 		row.Namespaces = triage.AddName(row.Namespaces, f.Namespace)
 	}
-	return v.linkUpdate(row)
+	return &update{UpdateRow: row, now: v.Now}
 }
 
 func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
@@ -135,14 +139,14 @@ func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
 		if len(notes) == maxNamed {
 			break
 		}
-		n := note{Text: t.DescribeLeftOver()}
+		n := note{Left: t.DescribeLeftOver()}
 		if t.Kind == nextstep.Mitigate && t.Step() == nil {
-			n.Text = strings.TrimSpace(n.Text + " " + t.DescribeEndOfLife())
+			n.EndOfLife = t.DescribeEndOfLife()
 		}
 		if t.Step() != nil {
 			n.Update = v.newTaskUpdate(t, causes)
 		}
-		if n == (note{}) {
+		if n.Update == nil && n.Left == nil && n.EndOfLife == "" {
 			continue
 		}
 		if len(a.Images) > 1 || n.advisesRebuild() {

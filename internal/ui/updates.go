@@ -5,9 +5,8 @@ package ui
 
 import (
 	"context"
-	"path"
 	"slices"
-	"strings"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -43,21 +42,15 @@ type stateCount struct {
 // update is an UpdateRow with its links.
 type update struct {
 	*triage.UpdateRow
-	// Link leads to the pull request, unless the Lead does. It has a URL only if the address is that of a web page.
-	Link link
-	// LeadLink and RivalLink are nil if the step has no such sentence.
-	LeadLink, RivalLink *linkSentence
-	// HasWaitTime is true if WaitUntil is in the future.
-	HasWaitTime bool
-	Locations   []location
+	Locations []location
 	// Others is the number of Findings that Locations omits.
 	Others int
+
+	now time.Time
 }
 
-type linkSentence struct {
-	nextstep.Sentence
-	Link link
-}
+// NextStep returns the whole step, because a page has room.
+func (u *update) NextStep() nextstep.Sentences { return u.Sentences(u.now) }
 
 // IsReady reports whether the pull request can be merged.
 func (u *update) IsReady() bool { return u.State == nextstep.Ready }
@@ -113,28 +106,8 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 	return rows
 }
 
-func (v *view) linkUpdate(row *triage.UpdateRow) *update {
-	u := &update{UpdateRow: row, HasWaitTime: row.WaitUntil.After(v.Now)}
-	if row.Lead.URL != "" {
-		u.LeadLink = &linkSentence{row.Lead, linkPullRequest("#", row.Lead.URL)}
-	} else {
-		u.Link = linkPullRequest("Pull request #", row.PullRequest)
-	}
-	if rival := row.Rival(); rival != nil {
-		u.RivalLink = &linkSentence{rival.Sentence, linkPullRequest("#", rival.URL)}
-	}
-	return u
-}
-
-func linkPullRequest(label, address string) link {
-	if strings.HasPrefix(address, "https://") || strings.HasPrefix(address, "http://") {
-		return link{label + path.Base(address), address}
-	}
-	return link{Text: address}
-}
-
 func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
-	u := v.linkUpdate(r.item)
+	u := &update{UpdateRow: r.item, now: v.Now}
 	for _, f := range u.Findings[:min(len(u.Findings), maxUpdateFindings)] {
 		u.Locations = append(u.Locations, v.locate(r.index, f))
 	}
@@ -148,5 +121,5 @@ func (v *view) findUpdate(x *index, f *candorv1alpha1.Finding) *update {
 	if u == nil {
 		return nil
 	}
-	return v.linkUpdate(triage.NewUpdateRow(u.Resource))
+	return &update{UpdateRow: triage.NewUpdateRow(u.Resource), now: v.Now}
 }

@@ -49,9 +49,14 @@ func Slack(m sinkformat.Message) SlackMessage {
 	return DecodeAs[SlackMessage](candorv1alpha1.SinkSlack, m)
 }
 
-// TeamsLines returns the text of each line of m's card. The first is the title.
+// TeamsLines returns the text of each line of m's card. The first is the title. A link such as #7 appears as its address.
 func TeamsLines(m sinkformat.Message) []string {
-	type block struct{ Inlines []struct{ Text string } }
+	type block struct {
+		Inlines []struct {
+			Text         string
+			SelectAction struct{ URL string }
+		}
+	}
 	type card struct {
 		Attachments []struct{ Content struct{ Body []block } }
 	}
@@ -59,6 +64,9 @@ func TeamsLines(m sinkformat.Message) []string {
 	for _, block := range DecodeAs[card](candorv1alpha1.SinkTeams, m).Attachments[0].Content.Body {
 		text := ""
 		for _, run := range block.Inlines {
+			if run.SelectAction.URL != "" && strings.HasPrefix(run.Text, "#") {
+				run.Text = run.SelectAction.URL
+			}
 			text += run.Text
 		}
 		lines = append(lines, text)

@@ -25,10 +25,14 @@ const earlyNote = "The image is new, and has not reached the minimum age. " +
 
 // DescribeCandidate is like Describe for any of u's candidates that has been compared.
 func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
-	if IsProposedEarly(c) {
-		return describeChange(u, c) + " " + earlyNote
+	text := DescribeChange(u, c)
+	if c.Chart != nil {
+		text += describeNotCompared(c)
 	}
-	return describeChange(u, c)
+	if IsProposedEarly(c) {
+		text += " " + earlyNote
+	}
+	return text
 }
 
 // DescribeWait returns a sentence about a candidate that has ObjectionTooNew.
@@ -48,7 +52,8 @@ func DescribeNewer(count int, scope candorv1alpha1.UpdateScope) string {
 	return findings.FormatCount(count, noun)
 }
 
-func describeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Candidate) string {
+// DescribeChange is like DescribeCandidate, but omits the warnings.
+func DescribeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Candidate) string {
 	image := u.Spec.Image
 	if proposal.Chart != nil {
 		chart := proposal.Chart
@@ -162,18 +167,22 @@ func NotCompared(c *candorv1alpha1.Candidate) string {
 
 // describeChartEffect returns the end of a sentence, such as "changes 2 images, removes 23 vulnerabilities and adds none."
 func describeChartEffect(c *candorv1alpha1.Candidate) string {
-	text := fmt.Sprintf("changes %s, %s.", findings.FormatCount(len(c.Chart.Images), "image"), DescribeEffect(c))
+	return fmt.Sprintf("changes %s, %s.", findings.FormatCount(len(c.Chart.Images), "image"), DescribeEffect(c))
+}
+
+// describeNotCompared returns a sentence that starts with a space, or an empty string.
+func describeNotCompared(c *candorv1alpha1.Candidate) string {
 	if images := NotCompared(c); images != "" {
-		text += " Not compared: " + images + "."
+		return " Not compared: " + images + "."
 	}
-	return text
+	return ""
 }
 
 func describeGain(c *candorv1alpha1.Candidate) string {
 	if c.Chart == nil {
 		return findings.Clean(c.Tag+" "+DescribeEffect(c)+".", maxMessage)
 	}
-	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c), maxMessage)
+	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c)+describeNotCompared(c), maxMessage)
 }
 
 func describeNoGain(c *candorv1alpha1.Candidate) string {

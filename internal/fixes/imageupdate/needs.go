@@ -103,13 +103,13 @@ func withNeeds(advice *candorv1alpha1.Advice, needs string) *candorv1alpha1.Advi
 	completed.Needs = findings.Clean(needs, maxNeeds)
 	endsWithCommand := advice.Action == candorv1alpha1.AdviceApproveInstallPlan
 	if !endsWithCommand {
-		completed.Message = findings.Clean(advice.Message+" "+DescribeNeeds(&completed), maxAdvice)
+		completed.Message = findings.Clean(advice.Message+" "+describeNeeds(&completed), maxAdvice)
 	}
 	return &completed
 }
 
-// DescribeNeeds returns one sentence about the needs in advice, or an empty string. advice can be nil.
-func DescribeNeeds(advice *candorv1alpha1.Advice) string {
+// describeNeeds returns one sentence about the needs in advice, or an empty string. advice can be nil.
+func describeNeeds(advice *candorv1alpha1.Advice) string {
 	if advice == nil || advice.Needs == "" {
 		return ""
 	}

@@ -16,7 +16,7 @@ const (
 )
 
 // actionsByReason has the sentence that precedes the message of a condition. Such a message starts with the cause and ends with the exact
-// remedy, which a short output can omit. An action must therefore be right for each message with its reason.
+// remedy. An action must be right for each message with its reason.
 var actionsByReason = map[string]string{
 	candorv1alpha1.ReasonScanForbidden:  allowScanRequests,
 	candorv1alpha1.ReasonScanRefused:    allowScanRequests,
@@ -60,11 +60,10 @@ var actionsByReason = map[string]string{
 	string(candorv1alpha1.WaitOpenLimit):         "Close or merge one of Candor's open pull requests.",
 }
 
-// action returns the first sentence of a step that a condition holds up. It is empty if the Lead or the Message starts with the step.
-func (s Step) action() string {
-	needsUser := s.State == Blocked || s.State == NeedsPerson
-	if !needsUser || s.Lead.URL != "" {
-		return ""
+// describeAction returns the first sentence of a step that a condition holds up, unless the lead or the body starts with the step.
+func (s Step) describeAction() Sentences {
+	if !s.needsUser() || s.lead != nil {
+		return nil
 	}
-	return actionsByReason[s.Reason]
+	return say(RoleAction, own(actionsByReason[s.Reason]))
 }

@@ -23,7 +23,7 @@ func TestANewerBuildIsTheRemedyOnlyForWhatItRemoves(t *testing.T) {
 	tasks := l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-1", "CVE-2"))
 	g.Expect(tasks[TakeStep].IDs).To(ConsistOf("CVE-1"))
 	g.Expect(tasks[Rebuild].Step()).To(BeNil())
-	g.Expect(tasks[Rebuild].DescribeLeftOver()).To(Equal("The update to main leaves CVE-2."))
+	g.Expect(tasks[Rebuild].DescribeLeftOver().String()).To(Equal("The update to main leaves CVE-2."))
 }
 
 func TestASupportedBaseImageIsTheStepWithOrWithoutAFix(t *testing.T) {
@@ -44,10 +44,10 @@ func TestAShortPlanCountsAllImagesWithACause(t *testing.T) {
 }
 
 func TestAPinnedCommitTagCountsAsUnversioned(t *testing.T) {
-	u := parseUpdate(t, "advice: {action: Rebuild, message: Rebuild.}, registryCheck: {kind: Tags}, conditions: [{type: Ready, reason: NoCandidates}]")
-	for tag, want := range map[string]bool{"77c0de1": true, "1.2.3": false} {
+	u := parseUpdate(t, "advice: {action: Rebuild, message: Rebuild.}, registryCheck: {kind: Tags}, conditions: [{type: Ready, reason: NoCandidates, message: No.}]")
+	for tag, want := range map[string]Role{"77c0de1": RoleBackground, "1.2.3": RoleDetail} {
 		u.Spec.Image.Tag = tag
-		NewWithT(t).Expect(Of(u).IsUnversioned).To(Equal(want), tag)
+		NewWithT(t).Expect(Of(u).cause).To(HaveExactElements(HaveField("Role", want)), tag)
 	}
 }
 

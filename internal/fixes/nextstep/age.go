@@ -22,16 +22,17 @@ func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 	if u.Status.PullRequest.Declines(c) {
 		return stepOfDecline(u, c)
 	}
-	return Step{
-		State: Waiting, Reason: candorv1alpha1.ReasonTooNew, Message: imageupdate.DescribeWait(c), WaitUntil: imageupdate.WaitsUntil(c), Candidate: c,
-	}
+
+	step := newStep(Waiting, candorv1alpha1.ReasonTooNew, quote(imageupdate.DescribeWait(c)))
+	step.WaitUntil = imageupdate.WaitsUntil(c)
+	step.Candidate = c
+	return step
 }
 
-// DescribeAge returns a sentence if the Candidate is younger than the minimum age but does not wait, and otherwise an empty string. The
-// Summary states that too.
-func (s Step) DescribeAge() string {
-	if !imageupdate.IsProposedEarly(s.Candidate) {
-		return ""
+// describeAge returns a warning if c is younger than the minimum age, but does not wait.
+func describeAge(c *candorv1alpha1.Candidate) Sentences {
+	if !imageupdate.IsProposedEarly(c) {
+		return nil
 	}
-	return "The image is new, and has not reached the minimum age, but it removes an exploited vulnerability."
+	return say(RoleWarning, own("The image is new"), own(", and has not reached the minimum age, but it removes an exploited vulnerability."))
 }

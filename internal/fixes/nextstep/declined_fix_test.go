@@ -49,12 +49,13 @@ func TestEachStepLinksADeclinedFixForAnExploit(t *testing.T) {
 
 		step := Of(u)
 		g.Expect(strings.Count(step.Message, test.advice)).To(Equal(test.count), name)
-		g.Expect(strings.Count(step.Details(), test.advice)).To(Equal(test.count), name)
+		row, _ := step.Sentences(noon).Fit(0)
+		g.Expect(strings.Count(row.String(), test.advice)).To(Equal(test.count), name)
 
 		if test.offer != fix {
 			leftOver := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(u), IDs: []string{"CVE-2026-1"}}}
 			leftOver.Urgency.Worst.IsExploited = true
-			g.Expect(strings.Count(leftOver.DescribeLeftOver(), test.advice)).To(Equal(test.count), name)
+			g.Expect(strings.Count(leftOver.DescribeLeftOver().String(), test.advice)).To(Equal(test.count), name)
 		}
 	}
 }

@@ -8,17 +8,25 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// describeLater returns the value of Step.Later.
-func describeLater(u *candorv1alpha1.ImageUpdate, step Step) string {
-	u = imageupdate.WithLinkedOffer(u)
-	switch {
-	case imageupdate.IsManagedByOLM(u): // only the catalog's versions can be installed
-		return ""
-	case u.Status.Offer() != nil, step.advice == candorv1alpha1.AdviceChangeResource:
-		return imageupdate.DescribeLaterRelease(u)
-	default:
-		return ""
+// describeLater returns the sentence about the release that Step.Later names.
+func describeLater(u *candorv1alpha1.ImageUpdate, step Step) Sentences {
+	if imageupdate.IsManagedByOLM(u) { // only the catalog's versions can be installed
+		return nil
 	}
+	if u.Status.Offer() == nil && step.advice != candorv1alpha1.AdviceChangeResource { // any other advice names the release itself
+		return nil
+	}
+
+	text := quote(imageupdate.DescribeLaterRelease(u))
+	if removesExploit(imageupdate.LaterRelease(u)) {
+		return say(RoleFix, text)
+	}
+	return say(RoleDetail, text)
+}
+
+// removesExploit is false if c is nil.
+func removesExploit(c *candorv1alpha1.Candidate) bool {
+	return c != nil && c.Removed != nil && c.Removed.Exploited > 0
 }
 
 // LaterVersionWithout is like VersionWithout for the release that Step.Later names.
@@ -37,5 +45,8 @@ func (u *Update) LaterVersionWithout(id string) string {
 // OfLaterRelease returns the step for a vulnerability for which LaterVersionWithout returns a version.
 func OfLaterRelease(u *candorv1alpha1.ImageUpdate) Step {
 	later := imageupdate.LaterRelease(imageupdate.WithLinkedOffer(u))
-	return stepOfAdvice(imageupdate.AdviseLaterRelease(u, later, ""))
+
+	step := stepOfAdvice(imageupdate.AdviseLaterRelease(u, later, ""))
+	step.notes = describeNotCompared(later)
+	return step.withTexts()
 }

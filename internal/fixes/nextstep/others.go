@@ -31,8 +31,8 @@ type OtherPullRequest struct {
 	// Message explains the Verdict.
 	Message string `json:"message"`
 
-	// Sentence states the objection, or else the effect.
-	Sentence Sentence `json:"-"`
+	// Sentences states the objection, or else the effect.
+	Sentences Sentences `json:"-"`
 
 	judgment *judgment.Row
 }
@@ -51,7 +51,7 @@ func listOthers(u *candorv1alpha1.ImageUpdate, stepURL string) []OtherPullReques
 		if j.Candidate != nil && isWorthListing && other.URL != stepURL {
 			others = append(others, OtherPullRequest{
 				URL: other.URL, Version: other.Version, Verdict: j.Candidate.Verdict, IsWarning: j.IsWarning(), Message: j.Candidate.Message,
-				Sentence: sentenceOf(other.URL, other.Version, j), judgment: j,
+				Sentences: sentenceOf(other.URL, other.Version, j), judgment: j,
 			})
 		}
 	}
@@ -70,6 +70,26 @@ func (s Step) Rival() *OtherPullRequest {
 	return nil
 }
 
+// describeOthers takes the result of Rival. A short output names no other pull request than that one.
+func describeOthers(others []OtherPullRequest, rival *OtherPullRequest) Sentences {
+	var all Sentences
+	for _, other := range others {
+		switch {
+		case rival == nil || other.URL != rival.URL:
+			all = append(all, other.Sentences.as(RoleBackground)...)
+		case other.IsWarning:
+			all = append(all, other.Sentences...)
+		default:
+			all = append(all, other.Sentences.as(RoleDetail)...)
+		}
+
+		if other.IsRejected() {
+			all = append(all, say(RoleBackground, quote(other.judgment.Step().Advice))...)
+		}
+	}
+	return all
+}
+
 // preferOpenUpdate returns step, unless that only advises to help oneself while an open major update or group removes vulnerabilities, and
 // needs only a review or a known wait.
 func preferOpenUpdate(u *candorv1alpha1.ImageUpdate, step Step) Step {
@@ -85,11 +105,11 @@ func preferOpenUpdate(u *candorv1alpha1.ImageUpdate, step Step) Step {
 			continue
 		}
 
-		step = stepOfJudgment(j, other.Sentence)
+		step = stepOfJudgment(j, other.Sentences)
 		step.PullRequest = other.URL
 		step.IsExternal = true
 		if j.IsMajor() && step.Reason != ReasonMajorUpdate {
-			step.Message = join("It is a major update, and no other version removes the vulnerabilities.", step.Message)
+			step.body = slices.Concat(say(RoleAction, own("It is a major update, and no other version removes the vulnerabilities.")), step.body)
 		}
 		if j.IsMajor() && step.State == NeedsPerson {
 			step.Reason = ReasonMajorUpdate

@@ -57,20 +57,22 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	case pr.Wait != nil:
 		step = stepOfWait(u, condition)
 	case pr.Caveat.IsDefect():
-		step = Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
-		step.isLeadEnough = condition.Status == metav1.ConditionTrue && j.Objection == ""
+		step = newStep(NeedsPerson, string(pr.Caveat), quote(condition.Message))
+		if isLeadEnough := condition.Status == metav1.ConditionTrue && j.Objection == ""; isLeadEnough {
+			step.body = step.body.as(RoleBackground)
+		}
 	case condition.Status == metav1.ConditionFalse:
 		step = stepOfGit(u, pr, condition)
 	case !isForOffer(u):
 		step = stepOfUnproven(u)
-	case lead.IsWarning:
+	case j.IsWarning():
 		step = stepOfJudgment(j, lead)
 	default:
 		step = stepOfJudgment(j, lead).withWarning(u)
 	}
 
-	if lead.IsWarning || pr.Caveat.IsDefect() {
-		step.Lead = lead
+	if j.IsWarning() || pr.Caveat.IsDefect() {
+		step.lead = lead
 	}
 	step.PullRequest = pr.URL
 	step.IsExternal = pr.External
@@ -80,11 +82,11 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 var statesByEffect = map[judgment.Effect]State{judgment.Allow: Ready, judgment.Wait: Waiting}
 
 // stepOfJudgment is for an open pull request. Programs may merge whatever is Ready.
-func stepOfJudgment(j *judgment.Row, lead Sentence) Step {
+func stepOfJudgment(j *judgment.Row, lead Sentences) Step {
 	return Step{
 		State:  cmp.Or(statesByEffect[j.Effect], NeedsPerson),
 		Reason: cmp.Or(j.Reason, conditionOf(j.Update, candorv1alpha1.ConditionPullRequest).Reason),
-		Lead:   lead, Message: j.Step().Advice, Candidate: j.Candidate, WaitUntil: j.End, statesTime: true,
+		lead:   lead, body: say(RoleAction, quote(j.Step().Advice)), Candidate: j.Candidate, WaitUntil: j.End, statesTime: true,
 	}
 }
 
@@ -95,12 +97,9 @@ func stepOfUnproven(u *candorv1alpha1.ImageUpdate) Step {
 	case hasSearchFailed(u):
 		return stepOfSearch(u)
 	case isLeftAlone && u.Status.ScanRequestTime.IsZero():
-		return Step{
-			State: NeedsPerson, Reason: candorv1alpha1.ReasonPullRequestLeftAlone,
-			Message: "No current scan shows that the pull request's image is better. Candor will not close the pull request, " +
-				"so check its version or close it yourself.",
-		}
+		return newStep(NeedsPerson, candorv1alpha1.ReasonPullRequestLeftAlone, own("No current scan shows that the pull request's image is better. "+
+			"Candor will not close the pull request, so check its version or close it yourself."))
 	default:
-		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
+		return newStep(Waiting, "", own("The proposal has changed, and Candor has not checked the pull request yet."))
 	}
 }

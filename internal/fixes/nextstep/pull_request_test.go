@@ -39,7 +39,7 @@ func TestAStepPrintsTheStoredJudgment(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(join(string(step.State), step.Reason, string(SummarizeState(u, "")))).To(Equal(test.states), "%v", test)
 		g.Expect(step.Message).To(ContainSubstring(test.message))
-		g.Expect(step.Lead.IsWarning).To(Equal(strings.HasPrefix(test.message, avoid)), "%v", test)
+		g.Expect(step.Sentences(noon)[0].IsWarning()).To(Equal(strings.HasPrefix(test.message, avoid)), "%v", test)
 		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(step.Reason == "TooNew"), "%v", test)
 	}
 }

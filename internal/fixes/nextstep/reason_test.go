@@ -48,6 +48,8 @@ func TestWhichReasonDecidesAStep(t *testing.T) {
 		{removingOffer + gitReason("PullRequestDeclined") + "advice: {action: Restart}", Declined, "PullRequestDeclined"},
 		{removingOffer + gitReason("GitRefused") + "advice: {action: Restart}", NeedsPerson, "Restart"},
 		{removingOffer + gitReason("GitRefused") + "advice: {action: ChangeResource}", Blocked, "GitRefused"},
+		{removingOffer + gitReason("ImageNotInGit") + "advice: {action: ChangeResource}", NeedsPerson, "ChangeResource"},
+		{removingOffer + gitReason("ImageNotInGit"), Blocked, "ImageNotInGit"},
 		{removingOffer + "advice: {action: ChangeResource}", NeedsPerson, "ChangeResource"},
 		{removingOffer + "pullRequest: {wait: {reason: Scan}}", Waiting, "Scan"},
 		{removingOffer + failed, Blocked, "ScanForbidden"},

@@ -3,15 +3,15 @@
 
 // Package nextstep decides what to do about a vulnerable image. Chat, the plugin and the pages only print its results, so they agree.
 //
-//	Of    the Step of one ImageUpdate: who has to act, the link, and what the step removes and leaves
-//	List  the Tasks for many Findings, most urgent first
+//	Of              the Step of one ImageUpdate: who has to act, the link, and what the step removes and leaves
+//	Step.Sentences  that Step in words, which an output formats, and may shorten with Sentences.Fit
+//	List            the Tasks for many Findings, most urgent first
 //
 // Each vulnerability belongs to the one Task that removes it, so an update gets no credit for a vulnerability that it leaves.
 package nextstep
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -57,9 +57,7 @@ type Step struct {
 	State State `json:"state"`
 	// Reason is that of the deciding condition, the cause of a wait, a pull request's caveat or obstacle, or the action of the advice.
 	Reason string `json:"reason,omitempty"`
-	// Lead says what to do with the PullRequest. It is zero if the step is something else.
-	Lead Sentence `json:"-"`
-	// Message has the Lead, and the remedy or the advice.
+	// Message has the step, or the obstacle and its remedy. Like Cause and Later, it is a text for programs. People get the Sentences.
 	Message string `json:"message,omitempty"`
 	// Cause is the result of a search that has found no better image. If the search is held up, it has the advice for the meantime.
 	Cause string `json:"cause,omitempty"`
@@ -85,37 +83,48 @@ type Step struct {
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
 
-	// IsUnversioned is true if the Cause says only that the running tag is no version, which is usually a team's own choice.
-	IsUnversioned bool `json:"-"`
+	// lead says what to do with the PullRequest. It is nil if the step is something else.
+	lead Sentences
+	// body has the remedy or the advice.
+	body Sentences
+	// declinedFix names a declined version that removes more exploits.
+	declinedFix Sentences
+	// notes, cause and later follow the step.
+	notes, cause, later Sentences
 
 	// advice is set if the step is to follow the ImageUpdate's advice.
 	advice candorv1alpha1.AdviceAction
-	// interim is set if the Cause is the ImageUpdate's advice.
-	interim *candorv1alpha1.Advice
+	// hasInterimAdvice is true if the Cause is the ImageUpdate's advice.
+	hasInterimAdvice bool
+	// proven is the best candidate that a search had found when it was held up. It can be nil.
+	proven *candorv1alpha1.Candidate
 	// merged is the URL of the pull request that awaits its rollout. It can be empty.
 	merged string
-	// declinedFix is the sentence of the Message about a declined version that removes more exploits. It can be empty.
-	declinedFix string
-	// statesTime is true if the Lead or the Message states WaitUntil.
+	// statesTime is true if the lead or the body states WaitUntil.
 	statesTime bool
-	// isLeadEnough is true if the rest of the Message only adds details to the Lead. Otherwise, afterLead has that rest.
-	isLeadEnough bool
-	afterLead    string
 }
 
 // IsAdvice reports whether the Message is the ImageUpdate's advice.
 func (s Step) IsAdvice() bool { return s.advice != "" }
 
+func (s Step) needsUser() bool { return s.State == Blocked || s.State == NeedsPerson }
+
 func conditionOf(u *candorv1alpha1.ImageUpdate, conditionType string) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(u.Status.Conditions, conditionType), metav1.Condition{})
 }
 
+func newStep(state State, reason string, parts ...Part) Step {
+	return Step{State: state, Reason: reason, body: say(RoleAction, parts...)}
+}
+
 func stepOfCondition(state State, c metav1.Condition) Step {
-	return Step{State: state, Reason: c.Reason, Message: c.Message}
+	return newStep(state, c.Reason, quote(c.Message))
 }
 
 func stepOfAdvice(advice *candorv1alpha1.Advice) Step {
-	return Step{State: NeedsPerson, Reason: string(advice.Action), Message: advice.Message, advice: advice.Action}
+	step := newStep(NeedsPerson, string(advice.Action), quote(advice.Message))
+	step.advice = advice.Action
+	return step
 }
 
 func (s Step) until(t metav1.Time) Step {
@@ -125,19 +134,19 @@ func (s Step) until(t metav1.Time) Step {
 
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
-	step := stepOf(imageupdate.WithLinkedOffer(u))
-	step.Later = describeLater(u, step)
+	linked := imageupdate.WithLinkedOffer(u)
+	addresses := listAddresses(u.Status.PullRequest)
+
+	step := stepOf(linked)
+	step.body = step.body.withLinks(addresses)
+	step.notes = listNotes(linked, step)
+	step.later = describeLater(linked, step)
 	step.Others = listOthers(u, step.PullRequest)
-	if step.Lead.URL != "" && !step.isLeadEnough {
-		step.afterLead = step.Message
-	}
 
 	if step.Candidate != nil {
-		step.declinedFix = imageupdate.DescribeDeclinedFix(&u.Status, step.Candidate)
+		step.declinedFix = say(RoleFix, quote(imageupdate.DescribeDeclinedFix(&u.Status, step.Candidate))).withLinks(addresses)
 	}
-	step.afterLead = join(step.afterLead, step.declinedFix)
-	step.Message = join(step.Lead.String(), step.Message, step.declinedFix)
-	return step
+	return step.withTexts()
 }
 
 func stepOf(u *candorv1alpha1.ImageUpdate) Step {
@@ -160,12 +169,7 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 		return step
 	}
 	step.IsTradeOff = imageupdate.IsTradeOff(step.Candidate) || step.Candidate == u.Status.TradeOff
-	step.Summary = imageupdate.DescribeCandidate(u, step.Candidate)
-	if advice := u.Status.Advice; advice != nil && step.Candidate == offer && !step.IsAdvice() {
-		step.Summary = join(step.Summary, advice.Message)
-	}
-
-	step.Summary = join(step.Summary, imageupdate.DescribeUnavailable(&u.Status))
+	step.Summary = imageupdate.DescribeChange(u, step.Candidate)
 	return step
 }
 
@@ -189,17 +193,17 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
 	case opensNoPullRequests && judgment.RuleFor(u, offer).IsTradeOff():
-		return Step{
-			State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
-			Message: fmt.Sprintf("If you accept that the update adds %s, deploy it.", judgment.NameWorst(offer.Added)),
-		}
+		return newStep(NeedsPerson, candorv1alpha1.ReasonTradeOff,
+			own("If you accept that the update adds "), quote(judgment.NameWorst(offer.Added)), own(", deploy it."))
 	case opensNoPullRequests && imageupdate.NameMajorChanges(offer) != "":
-		message := "Read the release notes before you deploy the new version, which takes " + imageupdate.NameMajorChanges(offer) + "."
-		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, Message: message}
+		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, body: say(RoleWarning,
+			own("Read the release notes"), own(" before you deploy the new version, which takes "), quote(imageupdate.NameMajorChanges(offer)), own("."))}
 	case opensNoPullRequests:
-		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, Message: "Deploy the new version."}
+		return newStep(NeedsPerson, candorv1alpha1.ReasonProposed, own("Deploy the new version."))
 	case AwaitsRollout(u):
 		return stepOfRollout(u)
+	case advice != nil && condition.Reason == candorv1alpha1.ReasonImageNotInGit: // Git does not name an image that an operator chooses
+		return stepOfAdvice(advice)
 	default:
 		return stepOfGit(u, pr, condition)
 	}
@@ -210,15 +214,18 @@ func stepOfDecline(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 	pr := u.Status.PullRequest
 	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
 
-	step := Step{State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Candidate: c}
+	var message Part
 	switch {
 	case imageupdate.DeclineFor(pr, c).URL != "":
-		step.Message = imageupdate.DescribeDecline(pr, c)
-	case condition.Reason == step.Reason:
-		step.Message = condition.Message
+		message = quote(imageupdate.DescribeDecline(pr, c))
+	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
+		message = quote(condition.Message)
 	default:
-		step.Message = "A user closed or reverted the pull request."
+		message = own("A user closed or reverted the pull request.")
 	}
+
+	step := newStep(Declined, candorv1alpha1.ReasonPullRequestDeclined, message)
+	step.Candidate = c
 	return step
 }
 
@@ -227,9 +234,11 @@ func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step 
 	case wait.Reason == candorv1alpha1.WaitScan && hasSearchFailed(u):
 		return stepOfSearch(u)
 	case wait.Reason == candorv1alpha1.WaitOpenLimit: // only a merge or a closing makes room
-		return Step{State: Blocked, Reason: string(wait.Reason), Message: condition.Message}
+		return newStep(Blocked, string(wait.Reason), quote(condition.Message))
 	default:
-		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message, statesTime: true}.until(wait.ResetTime)
+		step := newStep(Waiting, string(wait.Reason), quote(condition.Message))
+		step.statesTime = true
+		return step.until(wait.ResetTime)
 	}
 }
 
@@ -244,7 +253,7 @@ func stepOfGit(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStat
 		if hasSearchFailed(u) {
 			return stepOfSearch(u)
 		}
-		step.Message = "Candor is checking the proposal."
+		step.body = say(RoleAction, own("Candor is checking the proposal."))
 	case candorv1alpha1.ReasonGitRateLimited:
 		return step.until(pr.NextCheckTime)
 	}
@@ -259,7 +268,7 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 	ready := conditionOf(u, candorv1alpha1.ConditionReady)
 	switch {
 	case ready.Reason == "":
-		return Step{State: Waiting, Message: "Candor has not checked the image yet."}
+		return newStep(Waiting, "", own("Candor has not checked the image yet."))
 	case ready.Reason == candorv1alpha1.ReasonImageIgnored:
 		return stepOfCondition(Declined, ready)
 	case imageupdate.IsManagedByOLM(u): // no result of the search would change the advice
@@ -279,8 +288,10 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 			return stepOfCondition(NeedsPerson, ready)
 		}
 		step := stepOfAdvice(u.Status.Advice)
-		step.Cause = ready.Message
-		step.IsUnversioned = ready.Reason != candorv1alpha1.ReasonNoBetterImage && hasUnorderedTag(u)
+		step.cause = say(RoleDetail, quote(ready.Message))
+		if ready.Reason != candorv1alpha1.ReasonNoBetterImage && hasUnorderedTag(u) { // such a tag is usually a team's own choice
+			step.cause = step.cause.as(RoleBackground)
+		}
 		return step
 	default:
 		return stepOfCondition(Blocked, ready).withInterimAdvice(u)
@@ -296,12 +307,16 @@ func hasUnorderedTag(u *candorv1alpha1.ImageUpdate) bool {
 
 // withInterimAdvice adds what a user can do while the search is held up.
 func (s Step) withInterimAdvice(u *candorv1alpha1.ImageUpdate) Step {
+	if best := imageupdate.ChooseFor(imageupdate.WithProposable(u), nil); best != nil && !u.Status.PullRequest.Declines(best) {
+		s.proven = best
+	}
+
 	if advice := u.Status.Advice; advice != nil {
-		s.Cause = advice.Message
-		s.interim = advice
+		s.cause = say(RoleAction, quote(advice.Message))
+		s.hasInterimAdvice = true
 	}
 	return s
 }
 
 // HasInterimAdvice reports whether the Cause is the ImageUpdate's advice.
-func (s Step) HasInterimAdvice() bool { return s.interim != nil }
+func (s Step) HasInterimAdvice() bool { return s.hasInterimAdvice }

@@ -4,6 +4,8 @@
 package nextstep
 
 import (
+	"slices"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
@@ -37,20 +39,20 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	switch {
 	case isMerged(u):
 		step.merged = u.Status.PullRequest.URL
-		step.Message = "Pull request " + step.merged + " was merged."
+		step.body = say(RoleAction, own("Pull request "), linkTo(step.merged), own(" was merged."))
 	case condition.Reason != candorv1alpha1.ReasonRolloutPending:
 	case imageupdate.HasDeployer(u):
-		step.Message = "Git already sets the proposed version."
+		step.body = say(RoleAction, own("Git already sets the proposed version."))
 	default: // the condition asks the user to deploy the commit
 		return step
 	}
 	if step.Obstacle == nil {
-		step.Message += " The new version is not deployed yet, or not scanned yet."
+		step.body = slices.Concat(step.body, say(RoleAction, own("The new version is not deployed yet, or not scanned yet.")))
 		return step
 	}
 	step.State = NeedsPerson
 	step.Reason = string(step.Obstacle.Cause)
-	step.Message = join(rollout.AfterMerge(step.Obstacle).String(), step.Message)
+	step.body = slices.Concat(say(RoleAction, quote(rollout.AfterMerge(step.Obstacle).String())), step.body)
 	return step
 }
 
@@ -65,7 +67,7 @@ func (s Step) RolloutKey() string {
 // withWarning adds the origin's obstacle to a step that asks for a merge. The merge itself does no harm, so the State stays.
 func (s Step) withWarning(u *candorv1alpha1.ImageUpdate) Step {
 	if s.Obstacle = rollout.ObstacleOf(u); s.Obstacle != nil {
-		s.Message = join(s.Message, rollout.BeforeMerge(s.Obstacle).String())
+		s.body = slices.Concat(s.body, say(RoleAction, quote(rollout.BeforeMerge(s.Obstacle).String())))
 	}
 	return s
 }

@@ -124,7 +124,7 @@ func TestAStepLinksTheOtherPullRequests(t *testing.T) {
 	g.Expect(Of(u).State).To(Equal(NeedsPerson))
 }
 
-func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
+func TestARowKeepsItsRemedyAndItsWarning(t *testing.T) {
 	const (
 		others    = "others: [{number: 2, url: BAD, version: v4, placeHash: p}]}, "
 		rejected  = "candidates: [{tag: v4, verdict: Rejected}], "
@@ -137,14 +137,14 @@ func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
 	)
 	for status, want := range map[string]string{
 		open + others + rejected:           "Merge FIX (v2). " + warning,
-		open + others + harmless:           "Merge FIX (v2).",
+		open + others + harmless:           "Merge FIX (v2). (cut)",
 		leaves:                             "Merge FIX. The update leaves CVE-1 (HIGH).",
-		open + others + rejected + blocked: checkGit + " Pull request FIX is open. " + warning + " (cut)",
-		"proposal: {tag: v2}, " + blocked:  checkGit + " One. Two. (cut)",
+		open + others + rejected + blocked: checkGit + " One. Two. Three. Four. Pull request FIX is open. " + warning,
 		noneFound + "Nothing.}]":           "Rebuild. Or ask. Nothing.",
-		noneFound + "Nothing. At all.}]":   "Rebuild. Or ask.",
+		noneFound + "Nothing. At all.}]":   "Rebuild. Or ask. (cut)",
 	} {
-		text, isCut := Of(parseUpdate(t, status)).Brief(noon)
+		row, isCut := Of(parseUpdate(t, status)).Sentences(noon).Fit(30)
+		text := row.String()
 		if isCut {
 			text += " (cut)"
 		}
@@ -163,8 +163,8 @@ func TestAStepThatAConditionHoldsUpStartsWithWhatToDo(t *testing.T) {
 		g := NewWithT(t)
 		step := Of(parseUpdate(t, test.status+
 			"conditions: [{type: "+test.condition+", status: 'False', reason: "+test.reason+", message: "+cause+"}]"))
-		row, _ := step.Brief(noon)
-		g.Expect([]string{row, step.Describe(noon), step.Instruction(noon)}).To(HaveEach(test.want))
+		row, _ := step.Sentences(noon).Fit(0)
+		g.Expect([]string{row.String(), step.Describe(noon)}).To(HaveEach(test.want))
 		g.Expect(step.Message).To(Equal(cause))
 	}
 }

@@ -136,17 +136,20 @@ func (t *Task) with(other *Task) *Task {
 	return &both
 }
 
-// DescribeLeftOver returns an empty string, unless the image has an update that is no remedy for the Task.
-func (t *Task) DescribeLeftOver() string {
+// DescribeLeftOver returns nothing, unless the image has an update that is no remedy for the Task.
+func (t *Task) DescribeLeftOver() Sentences {
+	if !t.isLeftOver() {
+		return nil
+	}
+
+	left := say(RoleAction, quote(t.nameLeftOver()))
 	switch {
-	case !t.isLeftOver():
-		return ""
 	case t.Kind == Rebuild && t.Urgency.Worst.IsExploited:
-		return join(t.nameLeftOver(), t.Update.declinedFix, t.Update.Later)
+		return slices.Concat(left, t.Update.declinedFix, t.Update.later)
 	case t.Kind == Rebuild:
-		return join(t.nameLeftOver(), t.Update.Later)
+		return slices.Concat(left, t.Update.later)
 	default:
-		return t.nameLeftOver()
+		return left
 	}
 }
 

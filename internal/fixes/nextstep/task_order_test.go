@@ -144,7 +144,7 @@ func TestWhatATaskSaysBesidesItsVulnerability(t *testing.T) {
 
 		g := NewWithT(t)
 		task := l.All()[0]
-		g.Expect(facts{task.Kind, task.Step() != nil, task.DescribeLeftOver() != "", task.DescribeEndOfLife() != ""}).To(Equal(test.want), name)
+		g.Expect(facts{task.Kind, task.Step() != nil, task.DescribeLeftOver() != nil, task.DescribeEndOfLife() != ""}).To(Equal(test.want), name)
 		lacksCause := task.Cause() == ""
 		g.Expect(lacksCause).To(Equal(task.Kind == TakeStep), name)
 	}

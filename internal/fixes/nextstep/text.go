@@ -5,124 +5,144 @@ package nextstep
 
 import (
 	"slices"
-	"strings"
 	"time"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// maxBriefSentences is the length of the result of Brief.
-const maxBriefSentences = 3
+const (
+	minuteLayout = "2006-01-02 15:04 UTC"
+	// maxRepeated is the length in bytes of the longest cause that a list repeats. A reference would be hardly shorter.
+	maxRepeated = 70
+)
 
-// Describe returns all that a user needs to know about the step, apart from its State and Summary.
-func (s Step) Describe(now time.Time) string {
-	sentences := []string{s.describeWait(now), s.action(), s.Message, s.Link().String(), s.Cause, s.DescribeLeft(), s.Later}
-	for _, other := range s.Others {
-		sentences = append(sentences, other.Sentence.String())
-		if other.IsRejected() {
-			sentences = append(sentences, other.judgment.Step().Advice)
-		}
-	}
-	return join(sentences...)
+// Sentences returns all that a user needs to know about the step, apart from its State and Summary. It is the only place that puts a step
+// together.
+func (s Step) Sentences(now time.Time) Sentences {
+	return slices.Concat(
+		s.lead,
+		s.describeWait(now),
+		s.describeAction(),
+		s.body,
+		s.declinedFix,
+		s.describeOpen(),
+		s.notes,
+		s.cause,
+		s.later,
+		describeOthers(s.Others, s.Rival()),
+	)
 }
 
-// Brief returns the step in at most three sentences, for a row of a table. isCut is true if it lacks a part of the Instruction or a
-// warning about the Candidate.
-func (s Step) Brief(now time.Time) (text string, isCut bool) {
-	var warning, rival string
-	if other := s.Rival(); other != nil && other.IsWarning {
-		warning = other.Sentence.String()
-	} else if other != nil {
-		rival = other.Sentence.String()
-	}
-	step := slices.Concat(listTexts(s.Lead.String()), splitSentences(s.Instruction(now)), listTexts(s.DescribeAge(), s.DescribeLeft()))
-	reserved := listTexts(s.Link().String(), warning, imageupdate.DescribeNeeds(s.interim))
-	room := max(maxBriefSentences-len(reserved), 1)
-	sentences := slices.Concat(step[:min(len(step), room)], reserved)
-	if len(step)+len(reserved) > maxBriefSentences {
-		return join(sentences[:maxBriefSentences]...), true
-	}
-	later := splitSentences(s.Later)
-	var cause []string
-	if !s.HasInterimAdvice() && !s.IsUnversioned {
-		cause = splitSentences(s.Cause)
-	}
-	for _, extra := range [][]string{listTexts(rival), later[:min(len(later), 1)], cause} {
-		if len(sentences)+len(extra) <= maxBriefSentences {
-			sentences = append(sentences, extra...)
-		}
-	}
-	return join(sentences...), false
+// Describe returns all Sentences as plain text.
+func (s Step) Describe(now time.Time) string { return s.Sentences(now).String() }
+
+// Key is equal for the steps that differ at most in their Cause.
+func (s Step) Key() string {
+	s.cause = nil
+	return s.Describe(time.Time{})
 }
 
-// Instruction returns the Details, together with the end of a wait.
-func (s Step) Instruction(now time.Time) string { return join(s.describeWait(now), s.Details()) }
+// withTexts sets the fields that programs read.
+func (s Step) withTexts() Step {
+	s.Message = slices.Concat(s.lead, s.body, s.declinedFix).String()
+	s.Cause = s.cause.String()
+	s.Later = s.later.String()
+	return s
+}
 
-func (s Step) describeWait(now time.Time) string {
+func (s Step) describeWait(now time.Time) Sentences {
 	if s.statesTime || !s.WaitUntil.After(now) {
-		return ""
+		return nil
 	}
-	return "The update waits at least until " + s.WaitUntil.Format(minuteLayout) + "."
+	return say(RoleAction, own("The update waits at least until "+s.WaitUntil.Format(minuteLayout)+"."))
 }
 
-// Details returns what a short output needs besides the Lead.
-func (s Step) Details() string {
-	if s.Lead.URL != "" {
-		return s.afterLead
+// describeOpen links the open pull request, unless the step already does.
+func (s Step) describeOpen() Sentences {
+	link := linkTo(s.PullRequest)
+	isLinked := s.lead != nil || s.body.hasPart(func(p Part) bool { return p == link })
+	if s.PullRequest == "" || isLinked {
+		return nil
 	}
-	return join(s.action(), s.Message)
+	return say(RoleAction, own("Pull request "), link, own(" is open."))
 }
 
-// Link returns a sentence that labels the PullRequest. It is zero if the Lead has that link.
-func (s Step) Link() Sentence {
-	if s.Lead.URL != "" {
-		return Sentence{}
+// listNotes returns what else a user should know about the version that the step is about.
+func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
+	if s.Candidate == nil {
+		return slices.Concat(describeProven(s.proven), describeNotCompared(s.proven), describeNotCompared(imageupdate.Advised(u)))
 	}
-	return Sentence{Before: "Pull request", URL: s.PullRequest, After: " is open"}
+
+	return slices.Concat(
+		describeFurtherAdvice(u, s),
+		describeAge(s.Candidate),
+		describeLeft(s.Candidate),
+		describeNotCompared(s.Candidate),
+		say(RoleDetail, quote(imageupdate.DescribeUnavailable(&u.Status))),
+	)
 }
 
-// DescribeLeft returns a sentence if the Candidate leaves an exploited or CRITICAL vulnerability, and otherwise an empty string.
-func (s Step) DescribeLeft() string {
-	if s.Candidate == nil || s.Candidate.Remaining == nil {
-		return ""
+// describeProven returns nothing if c is nil.
+func describeProven(c *candorv1alpha1.Candidate) Sentences {
+	if c == nil {
+		return nil
 	}
-	left := s.Candidate.Remaining
+
+	fix := say(RoleFix, own("So far, the scans show that "), quote(imageupdate.DescribeTarget(c)+" "+imageupdate.DescribeEffect(c)), own("."))
+	return slices.Concat(fix, describeLeft(c))
+}
+
+// describeFurtherAdvice returns the advice for the offer if the step is something else. It is a way around a failure to edit Git.
+func describeFurtherAdvice(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
+	advice := u.Status.Advice
+	if advice == nil || s.IsAdvice() || s.Candidate != u.Status.Offer() {
+		return nil
+	}
+
+	isUnderWay := s.PullRequest != "" || s.AwaitsRollout
+	if s.needsUser() && !isUnderWay {
+		return say(RoleAction, quote(advice.Message))
+	}
+	return say(RoleDetail, quote(advice.Message))
+}
+
+// describeLeft returns a warning if c leaves an exploited or CRITICAL vulnerability.
+func describeLeft(c *candorv1alpha1.Candidate) Sentences {
+	left := c.Remaining
+	if left == nil {
+		return nil
+	}
 	if left.Exploited == 0 && left.BySeverity.Critical == 0 {
-		return ""
+		return nil
 	}
-	return "The update leaves " + judgment.NameWorst(left) + "."
+	return say(RoleWarning, own("The update leaves"), own(" "), quote(judgment.NameWorst(left)), own("."))
+}
+
+// describeNotCompared returns nothing if c is nil.
+func describeNotCompared(c *candorv1alpha1.Candidate) Sentences {
+	if c == nil || imageupdate.NotCompared(c) == "" {
+		return nil
+	}
+	return say(RoleWarning, own("Not compared:"), own(" "), quote(imageupdate.NotCompared(c)), own("."))
 }
 
 // Causes lets a list state a common cause only once. It maps each message to the name of the first item that has it.
 type Causes map[string]string
 
-// Shorten returns the step of the named item. If an earlier item is held up by the same cause, the Message refers to that item,
-// unless it has only one sentence.
+// Shorten returns the step of the named item. If an earlier item is held up by the same long cause, the step refers to that item.
 func (c Causes) Shorten(s Step, name string) Step {
+	message := s.body.String()
 	isHeldUp := s.State == Waiting || s.State == Blocked
-	switch first, isStated := c[s.Message]; {
-	case !isHeldUp, s.Lead.URL != "", len(splitSentences(s.Message)) <= 1:
+	isAboutPullRequest := s.lead != nil || s.body.hasPart(Part.IsLink)
+
+	switch first, isStated := c[message]; {
+	case !isHeldUp, isAboutPullRequest, len(message) <= maxRepeated:
 	case isStated:
-		s.Message = "The cause is the same as for " + first + "."
+		s.body = say(RoleAction, own("The cause is the same as for "), quote(first), own("."))
 	default:
-		c[s.Message] = name
+		c[message] = name
 	}
 	return s
 }
-
-// splitSentences divides a text for display. A full stop in a version or an address is followed by no space.
-func splitSentences(text string) []string {
-	sentences := listTexts(strings.SplitAfter(text, ". ")...)
-	for i := range sentences {
-		sentences[i] = strings.TrimSpace(sentences[i])
-	}
-	return sentences
-}
-
-// listTexts returns the texts that are not empty.
-func listTexts(texts ...string) []string {
-	return slices.DeleteFunc(texts, func(s string) bool { return s == "" })
-}
-
-func join(sentences ...string) string { return strings.Join(listTexts(sentences...), " ") }

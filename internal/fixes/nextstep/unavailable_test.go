@@ -22,8 +22,8 @@ func TestAProposalNamesARefusedTagThatMayFixMore(t *testing.T) {
 		Status: candorv1alpha1.ImageUpdateStatus{Proposal: &proposal, Candidates: []candorv1alpha1.Candidate{refused, proposal}},
 	}
 
-	g.Expect(Of(u).Summary).To(ContainSubstring("1.0.6"))
+	g.Expect(Of(u).Describe(noon)).To(ContainSubstring("1.0.6"))
 
 	proposal.RemovesAllFixable = true
-	g.Expect(Of(u).Summary).NotTo(ContainSubstring("1.0.6"))
+	g.Expect(Of(u).Describe(noon)).NotTo(ContainSubstring("1.0.6"))
 }

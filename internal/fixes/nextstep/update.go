@@ -96,23 +96,23 @@ func isComplete(set *candorv1alpha1.VulnerabilitySet) bool {
 
 // AdviceFor returns the advice for a fixable vulnerability in f's container. A Candidate has a message of its own, so only the
 // Later release counts as advice then. Another tool's major update has none. u can be nil.
-func (u *Update) AdviceFor(f *candorv1alpha1.Finding) string {
+func (u *Update) AdviceFor(f *candorv1alpha1.Finding) Sentences {
 	if u != nil && u.Reason == ReasonMajorUpdate && u.IsExternal {
-		return u.Lead.String()
+		return u.lead
 	}
 	if u != nil && u.Candidate != nil {
-		return u.Later
+		return u.later
 	}
 	if u == nil || u.Resource.Status.Advice == nil {
-		return ""
+		return nil
 	}
 	advice := u.Resource.Status.Advice
 	namesFirstWorkload := advice.Action == candorv1alpha1.AdviceChangeResource || imageupdate.IsManagedByOLM(u.Resource)
 	isForOther := namesFirstWorkload && u.Resource.Spec.Containers[0].Finding != f.Name
 	if isForOther || advice.Action == candorv1alpha1.AdviceAwaitFix {
-		return ""
+		return nil
 	}
-	return advice.Message
+	return slices.Concat(describeProven(u.proven), say(RoleAction, quote(advice.Message)), u.later)
 }
 
 // Index finds the Update for a Finding of one cluster.

@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 )
 
-// These values keep every section within Slack's limit of 3000 characters.
+// These values keep every line within Slack's limit of 3000 characters.
 const (
 	// maxChatItems is the maximum number of items in each list of a message.
 	maxChatItems = 20
@@ -45,7 +45,7 @@ type span struct {
 	text  string
 	// limit is the length in bytes at which a bold or code span is truncated.
 	limit int
-	// url is the address that a bold or code span links to, if any.
+	// url is the address that the span links to, if any.
 	url string
 }
 
@@ -60,6 +60,8 @@ const (
 	stylePlain style = iota
 	styleBold
 	styleCode
+	// styleAddress is for the address of a pull request. The text is the label for a format that cannot wrap an address.
+	styleAddress
 )
 
 // plain returns a span for Candor's own wording. For third-party text, use code.

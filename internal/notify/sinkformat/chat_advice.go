@@ -69,11 +69,15 @@ func (m Message) describeAdvice(lines []NewsLine) []section {
 		}
 		for _, w := range l.Workloads[:min(len(l.Workloads), maxNewsWorkloads)] {
 			image, advice := w.ImageName(), m.Advice[w.UID]
-			if advice == "" || isDescribed[[2]string{image, advice}] {
+			key := [2]string{image, advice.String()}
+			if len(advice) == 0 || isDescribed[key] {
 				continue
 			}
-			isDescribed[[2]string{image, advice}] = true
-			sections = append(sections, section{{plain("Next step for "), code(image, maxNewsName), plain(": "), code(advice, maxChatSummary)}})
+			isDescribed[key] = true
+
+			step := usualLimits.format(advice)
+			step[0] = slices.Insert(step[0], 0, plain("Next step for "), code(image, maxNewsName), plain(": "))
+			sections = append(sections, step)
 		}
 	}
 	return sections[:min(len(sections), maxAdvisedImages)]

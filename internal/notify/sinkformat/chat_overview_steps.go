@@ -7,15 +7,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
-
-// maxStepText is a length in bytes. It keeps a plan short, because Discord accepts only 2,000 characters.
-const maxStepText = 240
 
 // maxWarnings is the number of other tools' pull requests that a digest warns of outside its steps.
 const maxWarnings = 2
@@ -23,15 +19,15 @@ const maxWarnings = 2
 func (m Message) describeSteps() []section {
 	var sections []section
 	causes := nextstep.Causes{}
-	maxInstruction := maxChatSummary
+	limits := usualLimits
 	if m.Overview == nil { // the sink has rejected the whole message, and the steps cannot be divided further
-		maxInstruction = maxStepText
+		limits = tightLimits
 	}
 	for i, step := range m.Steps {
 		if step.Update != nil {
 			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", i+1)))
 		}
-		lines := step.describe(m.Time, maxInstruction, m.namespaceFlag())
+		lines := m.describeTodo(step, limits)
 		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", i+1))
 		if step.isIdle() && !m.Steps[0].isIdle() {
 			lines[0] = append(lines[0], plain(" No Pod runs it, so it is less urgent."))
@@ -44,47 +40,62 @@ func (m Message) describeSteps() []section {
 	return sections
 }
 
-func (s Todo) describe(now time.Time, maxInstruction int, namespaceFlag string) section {
+func (m Message) describeTodo(s Todo, limits stepLimits) section {
 	t, u := s.Task, s.Update
 	if t == nil {
-		return slices.Concat(describeEffect(*u, maxInstruction), describeUpdateStep(*u, now, maxInstruction))
+		return m.describeFurtherUpdate(*u, limits)
 	}
+
 	lines, command := section{s.describeProblem()}, "candor fix"
 	switch t.Kind {
 	case nextstep.TakeStep:
-		lines = append(lines, describeEffect(*u, maxInstruction)...)
+		lines = append(lines, describeText(u.Summary, limits.quote)...)
 	case nextstep.Rebuild: // only the advice names packages
-		lines = append(lines, describeText(t.DescribeLeftOver())...)
+		lines = append(lines, limits.describe(t.DescribeLeftOver())...)
 		hasAdvice := u != nil && (u.IsAdvice() || u.HasInterimAdvice())
 		if len(t.Images) > 1 {
-			lines = append(lines, s.describeSharedCause("Update or rebuild", namespaceFlag))
-			u = withoutOwnCause(u)
+			lines = append(lines, s.describeSharedCause("Update or rebuild", m.namespaceFlag()))
+			limits.room = 0 // the details would concern only one of the images
 		} else if !hasAdvice {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
-		lines = append(lines, describeText(s.Note)...)
+		lines = append(lines, describeText(s.Note, maxStepText)...)
 	case nextstep.Mitigate:
-		lines = append(lines, s.describeMitigation(namespaceFlag)...)
+		lines = append(lines, s.describeMitigation(m.namespaceFlag())...)
 	case nextstep.PassCheck:
 		if s.IDs[0].IsMissingScan {
 			command = "describe finding"
 		}
 	case nextstep.Inspect:
-		lines = append(lines, describeText(s.Note)...)
+		lines = append(lines, describeText(s.Note, maxStepText)...)
 		if isSecretProvider(t.Finding.Spec.Source.Provider) {
 			lines = append(lines, line{plain("%s", revokeSecret)})
 		} else {
 			command = "candor why"
 		}
 	}
+
 	if u != nil {
-		lines = append(lines, describeUpdateStep(*u, now, maxInstruction)...)
+		step, isCut := limits.describeStep(*u, m.Time)
+		lines = append(lines, step...)
+		if u.State == nextstep.Ready && !isCut {
+			return lines
+		}
 	}
-	if u != nil && u.State == nextstep.Ready {
-		return lines
-	}
+
 	command = fmt.Sprintf("kubectl %s %s -n %s", command, t.Finding.Name, t.Finding.Namespace)
 	return append(lines, line{plain("Details: "), code(command, 2*maxChatName)})
+}
+
+// describeFurtherUpdate is for a step that a digest lists without a Finding.
+func (m Message) describeFurtherUpdate(u nextstep.Step, limits stepLimits) section {
+	step, isCut := limits.describeStep(u, m.Time)
+	lines := slices.Concat(describeText(u.Summary, limits.quote), step)
+
+	if isCut {
+		lines = append(lines, line{plain("Details: "), code("kubectl candor updates "+m.namespaceFlag(), maxChatName)})
+	}
+	return lines
 }
 
 // describeSharedCause returns the step for several images. The lines after it are about the first one.
@@ -101,16 +112,6 @@ func (s Todo) describeSharedCause(verb, namespaceFlag string) line {
 	}
 }
 
-// withoutOwnCause omits the result of one image's search from a step for several images. step can be nil.
-func withoutOwnCause(step *nextstep.Step) *nextstep.Step {
-	if step == nil || !step.IsAdvice() {
-		return step
-	}
-	shared := *step
-	shared.Cause = ""
-	return &shared
-}
-
 // describeMitigation promises no fix if the operating system gets no more.
 func (s Todo) describeMitigation(namespaceFlag string) section {
 	lines := section{{plain("There is no fix yet, so mitigate the vulnerability.")}}
@@ -120,67 +121,10 @@ func (s Todo) describeMitigation(namespaceFlag string) section {
 	if len(s.Task.Images) > 1 {
 		lines = append(lines, s.describeSharedCause("Protect", namespaceFlag))
 	}
-	return append(lines, describeText(s.Note)...)
+	return append(lines, describeText(s.Note, maxStepText)...)
 }
 
 func (s Todo) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
-
-// describeEffect returns what an update removes, adds and leaves. The additions come last in the summary, so it needs a generous limit.
-func describeEffect(s nextstep.Step, limit int) section {
-	if s.Summary == "" {
-		return nil
-	}
-	return append(section{{code(cleanText(s.Summary), limit)}}, describeText(s.DescribeLeft())...)
-}
-
-// describeUpdateStep returns who has to act, and the links. The instruction can end with a command.
-func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
-	lines := describeSentence(s.Lead)
-	if text := s.Instruction(now); text != "" {
-		lines = append(lines, line{code(cleanText(text), maxInstruction)})
-	}
-	if len(lines) > 0 && s.State != nextstep.Ready {
-		lines[0] = slices.Insert(lines[0], 0, plain("%s: ", s.State.Label()))
-	}
-	if s.HasInterimAdvice() {
-		lines = slices.Insert(lines, 0, line{code(cleanText(s.Cause), maxInstruction)})
-	} else if !s.IsUnversioned {
-		lines = append(lines, describeText(s.Cause)...)
-	}
-	lines = append(lines, describeSentence(s.Link())...)
-	if rival := s.Rival(); rival != nil {
-		lines = append(lines, describeSentence(rival.Sentence)...)
-	}
-	return lines
-}
-
-// describeSentence returns no line for the zero value.
-func describeSentence(s nextstep.Sentence) section {
-	if s.URL == "" {
-		return nil
-	}
-	l := line{plain("%s ", s.Before), code(cleanText(s.URL), 2*maxChatName)}
-	if s.Version != "" {
-		l = append(l, plain(" ("), code(cleanText(s.Version), maxChatName), plain(")"))
-	}
-	if s.Detail == "" {
-		return section{append(l, plain("%s.", s.After))}
-	}
-	return section{append(l, plain("%s ", s.After), code(cleanText(s.Detail), maxStepText), plain("."))}
-}
-
-// describeText returns a line for each text that is not empty. The texts can come from third parties.
-func describeText(texts ...string) section {
-	var lines section
-	for _, text := range texts {
-		if text != "" {
-			lines = append(lines, line{code(cleanText(text), maxStepText)})
-		}
-	}
-	return lines
-}
-
-func cleanText(text string) string { return findings.Clean(text, len(text)) }
 
 // describeProblem returns a line such as "nginx:1.27 in 3 containers has CRITICAL CVE-2026-1234".
 func (s Todo) describeProblem() line {

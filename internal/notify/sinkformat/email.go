@@ -98,10 +98,14 @@ func formatHTMLSpan(s span) string {
 }
 
 func (s span) cleanText() string {
-	if s.style == stylePlain {
+	switch s.style {
+	case stylePlain:
 		return s.text
+	case styleAddress:
+		return s.url
+	default:
+		return findings.Clean(s.text, s.limit)
 	}
-	return findings.Clean(s.text, s.limit)
 }
 
 func (s span) hasWebLink() bool {

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // Kind identifies the type of content in a message.
@@ -66,7 +67,7 @@ type Message struct {
 	Overview *Overview
 	Steps    []Todo
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
-	Advice map[types.UID]string
+	Advice map[types.UID]nextstep.Sentences
 }
 
 // IsEmpty reports whether m has no content. Empty messages do not need to be sent.

@@ -49,9 +49,19 @@ func newSlackMessage(chat chatMessage) slackMessage {
 			text = formatSlackSection(section, formatSlackSpan)
 		}
 		body.Text += "\n\n" + text
-		body.Blocks = append(body.Blocks, slackBlock{Type: "section", Text: slackText{Type: "mrkdwn", Text: text, Verbatim: true}})
+		for _, block := range divideSlackSection(text) {
+			body.Blocks = append(body.Blocks, slackBlock{Type: "section", Text: slackText{Type: "mrkdwn", Text: block, Verbatim: true}})
+		}
 	}
 	return body
+}
+
+// divideSlackSection gives each line of a long section a block of its own. A step keeps its actions and warnings, however many it has.
+func divideSlackSection(text string) []string {
+	if utf8.RuneCountInString(text) > maxSlackSection {
+		return strings.Split(text, "\n")
+	}
+	return []string{text}
 }
 
 func (m slackMessage) fits() bool {
@@ -70,7 +80,7 @@ func formatSlackSection(s section, format func(span) string) string {
 
 // formatSlackLink is like formatSlackSpan, but includes the span's link.
 func formatSlackLink(s span) string {
-	if s.url == "" {
+	if s.url == "" || s.style == styleAddress {
 		return formatSlackSpan(s)
 	}
 	return "<" + s.url + "|" + formatSlackSpan(s) + ">"
@@ -82,6 +92,8 @@ func formatSlackSpan(s span) string {
 		return "*" + escapeSlack(s.text, s.limit) + "*"
 	case styleCode: // Slack does not interpret markup between backticks
 		return "`" + escapeSlack(strings.ReplaceAll(s.text, "`", "'"), s.limit) + "`"
+	case styleAddress: // without a label, because Discord counts each character
+		return "<" + s.url + ">"
 	default:
 		return escapeSlack(s.text, maxSlackSection)
 	}

@@ -10,6 +10,12 @@ import (
 	. "github.com/onsi/gomega"
 )
 
+func TestALongSectionKeepsAllItsLinesWithinSlacksLimit(t *testing.T) {
+	long := line{code(strings.Repeat("x", maxChatSummary), maxChatSummary)}
+	message := newSlackMessage(chatMessage{title: "title", sections: []section{{long, long, long}}})
+	NewWithT(t).Expect(message.Blocks[1:]).To(And(HaveLen(3), HaveEach(HaveField("Text.Text", formatSlackSpan(long[0])))))
+}
+
 func TestSlackOmitsALinkThatWouldMakeASectionTooLong(t *testing.T) {
 	const page = "https://candor.example.com"
 	link := code("web", maxChatName).linkTo(page)

@@ -52,13 +52,13 @@ func (m Message) describeUpdates(maxItems int) []section {
 	for _, group := range groups[:min(len(groups), maxItems)] {
 		u := group[0]
 		step := causes.Shorten(u.Step, path.Base(u.Image.Repository))
+
+		lines, _ := usualLimits.describeStep(step, m.Time)                   // describeReach says where the rest is
 		if step.Reason == candorv1alpha1.ReasonProposed && u.LinkKey == "" { // the first check in Git may be only seconds away
-			step.Message = ""
+			lines = usualLimits.describe(step.Sentences(m.Time).Without(nextstep.RoleAction))
 		}
 
-		s := section{{code(cleanText(u.Step.Summary), maxChatSummary)}, describeReach(group)}
-		s = slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time, maxChatSummary), describeText(step.Later))
-		sections = append(sections, s)
+		sections = append(sections, slices.Concat(describeText(step.Summary, maxChatSummary), section{describeReach(group)}, lines))
 	}
 	if omitted := len(groups) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})

@@ -126,7 +126,10 @@ func (r *Request) parseSlack() error {
 		Text   string
 		Blocks []struct {
 			Type string
-			Text struct{ Type, Text string }
+			Text struct {
+				Type, Text string
+				Verbatim   bool
+			}
 		}
 	}
 	if err := json.Unmarshal(r.Body, &message); err != nil {
@@ -142,8 +145,29 @@ func (r *Request) parseSlack() error {
 		length := utf8.RuneCountInString(block.Text.Text)
 		r.require(length > 0 && length <= limit, "%s of %d characters", block.Type, length)
 		r.require(!mentionPattern.MatchString(block.Text.Text), "the message contains a mention")
+		if block.Text.Type == "mrkdwn" {
+			r.Links = append(r.Links, findSlackLinks(block.Text.Text, block.Text.Verbatim)...)
+		}
 	}
 	return nil
+}
+
+// slackSpan matches a link, a code span or a bare address, whichever starts first.
+var slackSpan = regexp.MustCompile(slackLink.String() + "|`[^`]*`|(https?://[^\\s`]*\\w)")
+
+// findSlackLinks counts a bare address only outside code, and only in a text that is not verbatim.
+func findSlackLinks(text string, isVerbatim bool) []string {
+	var links []string
+	for _, match := range slackSpan.FindAllStringSubmatch(text, -1) {
+		explicit, bare := match[1], match[3]
+		switch {
+		case explicit != "":
+			links = append(links, explicit)
+		case bare != "" && !isVerbatim:
+			links = append(links, bare)
+		}
+	}
+	return links
 }
 
 // teamsMarkupPattern matches the markup that Teams interprets in a TextRun.
@@ -160,7 +184,10 @@ func (r *Request) parseTeams() error {
 				Type, Version string
 				Body          []struct {
 					Type    string
-					Inlines []struct{ Type, Text string }
+					Inlines []struct {
+						Type, Text   string
+						SelectAction *struct{ Type, URL string }
+					}
 				}
 			}
 		}
@@ -180,6 +207,10 @@ func (r *Request) parseTeams() error {
 				r.Kind = cmp.Or(r.Kind, run.Text)
 				r.require(run.Type == "TextRun" && run.Text != "", "%s of %d bytes", run.Type, len(run.Text))
 				r.require(!teamsMarkupPattern.MatchString(run.Text), "the card contains markup")
+				if action := run.SelectAction; action != nil {
+					r.require(action.Type == "Action.OpenUrl" && action.URL != "", "%s to %q", action.Type, action.URL)
+					r.Links = append(r.Links, action.URL)
+				}
 			}
 		}
 	}

@@ -12,6 +12,7 @@
 package sinkserver
 
 import (
+	"cmp"
 	"encoding/pem"
 	"io"
 	"net/http"
@@ -72,6 +73,8 @@ type Request struct {
 	Kind string
 	// Events holds the Finding changes reported in the message. It is empty for Slack and Teams.
 	Events []Event
+	// Links holds the addresses that a reader of a Slack or Teams message can click, in their order.
+	Links []string
 	// Problems lists the reasons the real service would reject the request.
 	Problems []string
 }
@@ -79,11 +82,16 @@ type Request struct {
 // Key returns the idempotency key.
 func (r *Request) Key() string { return r.Header.Get("Idempotency-Key") }
 
-var slackLink = regexp.MustCompile(`<https?://[^|>]+\|([^>]+)>`)
+// slackLink matches <ADDRESS|LABEL> and <ADDRESS>.
+var slackLink = regexp.MustCompile(`<(https?://[^|>]+)(?:\|([^>]+))?>`)
 
 // WithoutMarkup returns the text of a Slack message as people see it.
 func WithoutMarkup(text string) string {
-	return strings.NewReplacer("*", "", "`", "").Replace(slackLink.ReplaceAllString(text, "$1"))
+	text = slackLink.ReplaceAllStringFunc(text, func(link string) string {
+		match := slackLink.FindStringSubmatch(link)
+		return cmp.Or(match[2], match[1])
+	})
+	return strings.NewReplacer("*", "", "`", "").Replace(text)
 }
 
 // Event is a change to a Finding, or an alert for a Finding.

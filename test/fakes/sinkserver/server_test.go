@@ -5,7 +5,9 @@ package sinkserver
 
 import (
 	"context"
+	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -34,6 +36,25 @@ func post(t *testing.T, s *Server, url, body string, headers ...string) (*http.R
 		_ = response.Body.Close()
 	}
 	return response, err
+}
+
+func TestOnlyAnAddressThatAReaderCanClickIsALink(t *testing.T) {
+	const slack = `{"text":"t","blocks":[{"type":"section","text":{"type":"mrkdwn","text":%q,"verbatim":%t}}]}`
+	const teams = `{"attachments":[{"content":{"body":[{"inlines":[{"text":"https://a.test"},` +
+		`{"text":"#1","selectAction":{"type":"Action.OpenUrl","url":"https://b.test"}}]}]}}]}`
+
+	for _, test := range []struct {
+		format Format
+		body   string
+		want   []string
+	}{
+		{Slack, fmt.Sprintf(slack, "<https://a.test|`A`> <https://b.test> https://c.test", true), []string{"https://a.test", "https://b.test"}},
+		{Slack, fmt.Sprintf(slack, "`https://a.test` https://b.test.", false), []string{"https://b.test"}},
+		{Teams, teams, []string{"https://b.test"}},
+	} {
+		request := parse(httptest.NewRequest(http.MethodPost, "/"+string(test.format), nil), []byte(test.body), Options{})
+		NewWithT(t).Expect(request.Links).To(Equal(test.want), test.body)
+	}
 }
 
 func TestInvalidRequestsAreRejected(t *testing.T) {

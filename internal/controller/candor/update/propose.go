@@ -129,7 +129,7 @@ var registryFailures = []string{
 func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun string) lifecycle.SyncResult {
 	var messages []string
 	for _, c := range u.Status.Candidates {
-		if imageupdate.IsUnavailable(c) { // a short output has only the first sentences
+		if imageupdate.IsUnavailable(c) { // chat truncates a long message
 			messages = slices.Insert(messages, 0, c.Message)
 			continue
 		}
