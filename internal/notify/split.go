@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -20,7 +21,7 @@ type division struct {
 	remaining int
 }
 
-// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news.
+// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news or the image updates.
 // It returns nil if m cannot be divided.
 func (m Message) Split() []Message {
 	var first, second Message
@@ -34,6 +35,8 @@ func (m Message) Split() []Message {
 		m.pending = nil // each part has all news about its Findings
 	case len(m.News) > 1:
 		first, second = m.splitLines()
+	case len(m.Updates) > 1:
+		first, second = m.splitUpdates()
 	default:
 		return nil
 	}
@@ -71,6 +74,26 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 	part := Message{Message: m.Message, announcing: m.announcing}
 	part.News = lines
 	part.Key = hash(m.Key, string(lines[0].Change), fmt.Sprint(lines[0].IDs, len(lines)))
+	return part
+}
+
+// splitUpdates keeps the updates of one pull request together if it can, so that only one part has the link.
+func (m Message) splitUpdates() (first, second Message) {
+	groups := groupUpdates(m.Updates, func(u sinkformat.Update) string {
+		return cmp.Or(u.LinkKey, u.Step.PullRequest, ProposalKey(u.Proposal))
+	})
+	if len(groups) == 1 {
+		groups = slices.Collect(slices.Chunk(m.Updates, 1))
+	}
+
+	middle := len(groups) / 2
+	return m.withUpdates(slices.Concat(groups[:middle]...)), m.withUpdates(slices.Concat(groups[middle:]...))
+}
+
+func (m Message) withUpdates(updates []sinkformat.Update) Message {
+	part := Message{Message: m.Message}
+	part.Updates = updates
+	part.Key = hash(m.Key, string(updates[0].UID), fmt.Sprint(len(updates)))
 	return part
 }
 

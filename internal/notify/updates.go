@@ -64,24 +64,28 @@ func (r *recipient) addUpdates(plan *Plan) {
 // batchUpdates divides updates into messages. Chat only counts the end of a long list, so the fixes for new exploits come first, in short
 // messages of their own.
 func batchUpdates(updates []sinkformat.Update) [][]sinkformat.Update {
-	var links []string
-	byLink := map[string][]sinkformat.Update{}
-	for _, u := range updates {
-		if u.LinkKey != "" && byLink[u.LinkKey] == nil {
-			links = append(links, u.LinkKey)
-		}
-		byLink[u.LinkKey] = append(byLink[u.LinkKey], u)
-	}
+	routine := slices.DeleteFunc(slices.Clone(updates), func(u sinkformat.Update) bool { return u.LinkKey != "" })
+	urgent := slices.DeleteFunc(slices.Clone(updates), func(u sinkformat.Update) bool { return u.LinkKey == "" })
 
 	var batches [][]sinkformat.Update
-	for chunk := range slices.Chunk(links, maxLinks) {
-		var batch []sinkformat.Update
-		for _, link := range chunk {
-			batch = append(batch, byLink[link]...)
-		}
-		batches = append(batches, batch)
+	for links := range slices.Chunk(groupUpdates(urgent, func(u sinkformat.Update) string { return u.LinkKey }), maxLinks) {
+		batches = append(batches, slices.Concat(links...))
 	}
-	return slices.AppendSeq(batches, slices.Chunk(byLink[""], maxUpdates))
+	return slices.AppendSeq(batches, slices.Chunk(routine, maxUpdates))
+}
+
+// groupUpdates keeps the order in which the keys first appear.
+func groupUpdates(updates []sinkformat.Update, keyOf func(sinkformat.Update) string) [][]sinkformat.Update {
+	var groups [][]sinkformat.Update
+	for _, u := range updates {
+		i := slices.IndexFunc(groups, func(group []sinkformat.Update) bool { return keyOf(group[0]) == keyOf(u) })
+		if i < 0 {
+			groups = append(groups, []sinkformat.Update{u})
+			continue
+		}
+		groups[i] = append(groups[i], u)
+	}
+	return groups
 }
 
 // listPendingUpdates returns the updates that the sink has not received, and how long their message still waits for further ones.

@@ -1,0 +1,71 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/bodies"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
+)
+
+// splitUntil returns the parts of m that a sink accepts.
+func splitUntil(m Message, accepts func(Message) bool) []Message {
+	if accepts(m) {
+		return []Message{m}
+	}
+
+	var parts []Message
+	for _, half := range m.Split() {
+		parts = append(parts, splitUntil(half, accepts)...)
+	}
+	return parts
+}
+
+func TestASinkWithASmallLimitGetsEachPullRequestOnce(t *testing.T) {
+	const pullRequests, namespaces, discordLimit = 18, 3, 2000
+	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
+
+	var updates []candorv1alpha1.ImageUpdate
+	var links []string
+	for i := range pullRequests {
+		url := fmt.Sprint("https://git.example.com/shop/deployments/pull/", i)
+		links = append(links, url)
+
+		for k := range namespaces {
+			u := newProposal(fmt.Sprint(k, "-", i), now.Add(-time.Hour))
+			u.Spec.Image.Repository = fmt.Sprint("app-", i)
+			u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
+				State: "Open", URL: url, Judgments: []candorv1alpha1.PullRequestJudgment{{URL: url, Version: "1.27.5", Objection: "None"}},
+			}
+			updates = append(updates, u)
+		}
+	}
+
+	whole := updateMessages(newUpdateTarget("Slack", now), updates, now)[0]
+	parts := splitUntil(whole, func(m Message) bool { return len(bodies.Slack(m.Message).Text) <= discordLimit })
+
+	server := sinkserver.Start(sinkserver.Options{})
+	defer server.Close()
+	g.Expect(bodies.Post(t, server, sinkserver.Slack, parts)).To(BeEmpty())
+
+	var received []string
+	keys := sets.New(whole.Key)
+	for _, request := range server.Requests() {
+		received = append(received, request.Links...)
+		keys.Insert(request.Key())
+	}
+	g.Expect(received).To(ConsistOf(links))
+	g.Expect(keys).To(HaveLen(len(parts)+1), "each part has a key of its own")
+
+	singles := splitUntil(whole, func(m Message) bool { return len(m.Updates) == 1 })
+	g.Expect(singles).To(HaveLen(len(updates)), "even the updates of one pull request can be divided")
+	g.Expect(singles[0].Split()).To(BeEmpty())
+}
