@@ -39,7 +39,7 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	case s.Owner != nil:
 		return withNeeds(AdviseOwner(*s.Owner), needs)
 	case later != nil && IsJudged(u) && isWorthTrying(later, needs):
-		return AdviseLaterRelease(u, later, needs)
+		return withCacheHint(u, AdviseLaterRelease(u, later, needs))
 	case s.IsSearched && KindOf(u) == candorv1alpha1.SearchChart:
 		return withNeeds(adviseValues(u), needs)
 	case s.IsSearched && companions != nil:
@@ -67,7 +67,7 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 		return adviseAwaitFix(needs.Entries)
 	}
 	if check := u.Status.RegistryCheck; isSearched && check != nil && check.VariantTag != "" {
-		return withNeeds(adviseVariant(check.VariantTag), needs.String())
+		return withCacheHint(u, withNeeds(adviseVariant(check.VariantTag), needs.String()))
 	}
 	step, note := "Update or rebuild the image to get", ""
 	if isSearched {
@@ -88,18 +88,44 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 		advice = newAdvice(candorv1alpha1.AdviceRebuild, "%s %s. %s", step, needs, note)
 	}
 	advice.Needs = findings.Clean(needs.String(), maxNeeds)
+
+	if isSearched {
+		return withCacheHint(u, advice)
+	}
 	return advice
 }
 
-// describeAlternative returns one sentence about the other way to a fixed image.
+// describeAlternative returns one sentence about the other way to a fixed image, or an empty string. It names the publisher only if Candor
+// has seen and ordered all tags.
 func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
-	if text := cmp.Or(describeRejectedBuild(u, needs), describeRejectedRelease(u)); text != "" {
-		return text
+	rejected := cmp.Or(describeRejectedBuild(u, needs), describeRejectedRelease(u))
+
+	switch {
+	case rejected != "":
+		return rejected
+	case !IsVersioned(u.Spec.Image.Tag):
+		return "If you do not build the image, look for a newer tag, because Candor can order only tags that are versions."
+	case hasPartialList(u):
+		return ""
+	default:
+		return "If you do not build the image, ask its publisher for a new build."
 	}
-	if check := u.Status.RegistryCheck; check != nil && check.PartialList {
-		return "If the registry is a cache, it can hide a fixed tag, so set --registry-mirrors=CACHE/PATH=ORIGINAL to search the original."
+}
+
+func hasPartialList(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.RegistryCheck != nil && u.Status.RegistryCheck.PartialList
+}
+
+// withCacheHint completes the advice that follows from a list of tags. A cache can hide a smaller step than the one that the advice names.
+func withCacheHint(u *candorv1alpha1.ImageUpdate, advice *candorv1alpha1.Advice) *candorv1alpha1.Advice {
+	const hint = "If the registry is a cache, it can hide a fixed tag, so set --registry-mirrors=CACHE/PATH=ORIGINAL to search the original."
+	if !hasPartialList(u) {
+		return advice
 	}
-	return "If you do not build the image, ask its publisher for a new build."
+
+	completed := *advice
+	completed.Message = findings.Clean(advice.Message+" "+hint, maxAdvice)
+	return &completed
 }
 
 func adviseVariant(tag string) *candorv1alpha1.Advice {

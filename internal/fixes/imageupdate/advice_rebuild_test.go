@@ -67,7 +67,7 @@ func TestAdviceWithoutAnOfferNamesWhatTheImageNeeds(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+			g, u := NewWithT(t), runningTag("1.0.0")
 			u.Status.RegistryCheck = &test.check
 			advice := AdviseWithoutOffer(u, test.situation)
 			g.Expect(fmt.Sprintf("%s: %s\nneeds: %s", advice.Action, advice.Message, advice.Needs)).To(golden.Message(t))
@@ -93,6 +93,29 @@ func TestARebuildIsTheAdviceUnlessACandidateShowsAnotherStep(t *testing.T) {
 		{ContainSubstring("could not compare"), "candidates: [" + later + "verdict: Unknown}]"},
 		{ContainSubstring("new CRDs"), hasCRDs + "candidates: [" + later + "}]"},
 	})
+}
+
+func TestOnlyAWholeListOfOrderedTagsLeadsToThePublisher(t *testing.T) {
+	const cache, later = "registryCheck: {partialList: true", "}, candidates: [{tag: 1.1.0, beyondScope: true, "
+	mirrors, unordered := ContainSubstring("--registry-mirrors"), ContainSubstring("can order only tags that are versions")
+
+	for _, test := range []struct {
+		tag, status string
+		want        OmegaMatcher
+	}{
+		{"nightly-b1742", "", unordered},
+		{"77c0de1", "", unordered},
+		{"latest", "", unordered},
+		{"", "", unordered},
+		{"1.0.0", cache + "}", mirrors},
+		{"1.0.0", cache + ", variantTag: 1.0.1-slim}", And(mirrors, ContainSubstring("1.0.1-slim"))},
+		{"1.0.0", cache + later + "}]", And(mirrors, ContainSubstring("Try the tag 1.1.0"))},
+		{"1.0.0", cache + later + "reason: Unavailable, message: is refused.}]", And(mirrors, ContainSubstring("is refused"))},
+	} {
+		u := updateWith(test.status)
+		u.Spec.Image.Tag = test.tag
+		NewWithT(t).Expect(adviseAfterSearch(u).Message).To(And(test.want, Not(ContainSubstring("publisher"))), "%s %s", test.tag, test.status)
+	}
 }
 
 func TestWithoutAFixedPackageAnUnscannedTagIsNotWorthTrying(t *testing.T) {
