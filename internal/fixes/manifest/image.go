@@ -40,6 +40,8 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 	switch {
 	case otherErr != nil || failure.Outcome == InvalidPaths || failure.Outcome == NotEditable:
 		return failure, otherErr
+	case needsRemote(failure):
+		result, err = e.editRemote(ctx, failure.Err, q)
 	case namesValue:
 		result, err = e.editYAMLPath(ctx, q)
 	case errors.As(err, &bare):
@@ -108,7 +110,7 @@ func explainNoUse(roots []root, c Container, q Query) error {
 		return refuse(NotFound, "The chart of %s is in another Git repository or revision, and the values do not name %s. "+
 			"Set the image's repository and tag in the values, or change the chart yourself.", r, q.Current)
 	case len(r.Remote) > 0:
-		return render.NeedsRemote(r.String())
+		return render.NeedsRemote(r.String(), r.Files...)
 	}
 	return err
 }

@@ -32,6 +32,33 @@ func TestARemoteResourceIsOmittedUnlessTheImageDependsOnIt(t *testing.T) {
 		To(ConsistOf("the resources from https://files.invalid/all.yaml"))
 }
 
+func TestAURLWithTheRunningVersionIsNamedButNotEdited(t *testing.T) {
+	const (
+		release = "resources:\n- https://files.invalid/releases/OLD/all.yaml\n"
+		base    = "resources:\n- https://git.invalid/web//deploy?ref=1.27.1\n"
+		images  = "images:\n- {name: other, newTag: 1.27.1}\n- {name: nginx, newTag: OLD}\n"
+	)
+	listing := func(kustomization string) files {
+		return files{"shop/kustomization.yaml": kustomization, "shop/web.yaml": web("nginx:OLD"), "shop/db.yaml": deployment("name: db", "db:1")}
+	}
+	naming := func(yamlPath string) manifest.Query {
+		q := inShop("")
+		q.File, q.YAMLPath = "shop/kustomization.yaml", yamlPath
+		return q
+	}
+
+	const first, both = "1.27.5 in shop/kustomization.yaml:2.", "1.27.5 in shop/kustomization.yaml:2, shop/kustomization.yaml:5."
+	runSafetyCases(t, map[string]safetyCase{
+		"the only resource":         {listing(release), inShop(""), first},
+		"beside a local resource":   {listing(release + "- db.yaml\n"), inShop(""), first},
+		"a Git tag and a newTag":    {listing(base + images), inShop(""), both},
+		"without an origin":         {listing(base + images), newQuery(), both},
+		"a yamlPath to the URL":     {listing(release), naming("resources[0]"), first},
+		"a yamlPath to the tag":     {files{"shop/kustomization.yaml": base + images}, naming("images[1].newTag"), ""},
+		"the URL of something else": {listing(base + "- web.yaml\n"), inShop(""), ""},
+	})
+}
+
 func TestAPatchIsOmittedWithItsRemoteResource(t *testing.T) {
 	const (
 		remote  = "resources: [web.yaml, 'https://files.invalid/all.yaml']\n"

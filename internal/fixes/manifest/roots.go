@@ -248,7 +248,7 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 		return err
 	}
 	if err == nil && hasImage && s.mayBeRemote(r) {
-		err = render.NeedsRemote(b.file)
+		err = render.NeedsRemote(b.file, r.Files...)
 	}
 	if err == nil || hasImage {
 		s.candidates = append(s.candidates, candidate{root: r, base: b, err: err})

@@ -119,5 +119,5 @@ func (g Git) isOnBranchOf(other Git) bool {
 // Pinned returns the problem of a source whose field selects something other than a branch.
 func Pinned(source Ref, field, value string) *Problem {
 	return problemf(candorv1alpha1.ReasonSourcePinned, "%s is pinned to %q in %s, so a merged pull request would not be deployed. "+
-		"Deploy a branch, or change the image yourself.", source, value, field)
+		"Set that field to a revision with the new image, or deploy a branch.", source, value, field)
 }

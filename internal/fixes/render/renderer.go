@@ -80,6 +80,9 @@ func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, err
 	}
 	rendering.Files, rendering.Charts = slices.Sorted(maps.Keys(s.read)), s.charts
 	rendering.CPUTime = s.cpuTime
+	if refusal != nil {
+		refusal.Files = rendering.Files
+	}
 	return rendering, err
 }
 

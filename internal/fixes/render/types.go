@@ -224,11 +224,13 @@ type Error struct {
 	Message string
 	// Err is the error of FetchChart, if any.
 	Err error `json:"-"`
+	// Files lists the files that the rendering has read.
+	Files []string `json:"-"`
 }
 
 // NeedsRemote returns the Error for a kustomization that needs the content of a URL.
-func NeedsRemote(kustomization string) error {
-	return &Error{Cause: RemoteBase, Message: kustomization + " refers to a remote base or file, which Candor does not download. " +
+func NeedsRemote(kustomization string, files ...string) error {
+	return &Error{Cause: RemoteBase, Files: files, Message: kustomization + " refers to a remote base or file, which Candor does not download. " +
 		"Copy it into the repository, or set gitOpsRepo.path and yamlPath."}
 }
 
