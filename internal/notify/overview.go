@@ -84,7 +84,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 }
 
 func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
-	o := &overview{Overview: &sinkformat.Overview{HasExploitData: c.HasExploitData}, updates: nextstep.NewIndex(c.Updates)}
+	o := &overview{Overview: &sinkformat.Overview{HasExploitData: c.HasExploitData}, updates: nextstep.NewIndex(c.Updates, time.Time{})}
 	o.ExploitOutages = c.ExploitOutages
 	o.todo.IsIdle = c.listRunning().IsIdle
 	for _, f := range list {

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -63,7 +64,7 @@ func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []
 	if !slices.ContainsFunc(messages, func(m Message) bool { return len(m.News) > 0 }) {
 		return
 	}
-	index, advice := nextstep.NewIndex(updates), map[types.UID]nextstep.Sentences{}
+	index, advice := nextstep.NewIndex(updates, time.Time{}), map[types.UID]nextstep.Sentences{}
 	for _, f := range list {
 		advice[f.UID] = index.For(f).AdviceFor(f)
 	}

@@ -31,7 +31,7 @@ func (r *searchResult) addUpdates(ctx context.Context, c *cluster) {
 	}
 	r.hasImageUpdates = len(updates) > 0
 
-	remedies := triage.NewRemedies(nextstep.NewIndex(updates))
+	remedies := triage.NewRemedies(nextstep.NewIndex(updates, c.Time))
 	remedies.AddOccurrences(r.items, c.Findings)
 	for _, row := range remedies.Rows(c.Time) {
 		r.updates = append(r.updates, clusterUpdate{c.name, row})

@@ -99,7 +99,7 @@ func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Find
 		plan.Warnings = append(plan.Warnings, fmt.Sprintf("The output omits the workload's Finding %s. To see it, name that Finding.", omitted[i].Name))
 	}
 	if triage.HasPackages(f) {
-		plan.Update = triage.NewUpdate(s.readUpdates(cmd.Context()).For(f))
+		plan.Update = triage.NewUpdate(s.readUpdates(cmd.Context(), o.clock.Now()).For(f))
 	}
 	defer printWarnings(cmd, incompleteList, plan.Warnings)
 	switch {

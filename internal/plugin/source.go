@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
@@ -89,9 +90,9 @@ func listValid[T any](ctx context.Context, s *source, k *load.Kind) ([]T, error)
 }
 
 // readUpdates ignores errors, because older clusters lack the kind, and no command depends on it.
-func (s *source) readUpdates(ctx context.Context) nextstep.Index {
+func (s *source) readUpdates(ctx context.Context, now time.Time) nextstep.Index {
 	updates, _ := listValid[candorv1alpha1.ImageUpdate](ctx, s, load.Updates)
-	return nextstep.NewIndex(updates)
+	return nextstep.NewIndex(updates, now)
 }
 
 // readPlanner reads the resources that upgrade plans depend on. It requires the permission to list SignalPolicies and Suppressions, and

@@ -94,7 +94,7 @@ func rankProblems(ctx context.Context, c *cluster, onlyOverdue bool) ranking {
 		list = slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool { return !triage.IsOverdue(&f, c.Time) })
 	}
 	problems := triage.RankProblems(list, c.reports.Basis.Running(), c.Time)
-	triage.AddUpdates(problems, c.source.readUpdates(ctx))
+	triage.AddUpdates(problems, c.source.readUpdates(ctx, c.Time))
 	r := ranking{suppressedExploits: triage.ListSuppressedExploits(c.Findings)}
 	for _, p := range problems {
 		row := clusterProblem{Cluster: c.name, Problem: p}

@@ -31,8 +31,9 @@ func (o *options) newUpdatesCommand() *cobra.Command {
 most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
-- ReadyToMerge: a pull request changes nothing but one update, and a scan shows
-  that its image is better. In JSON, commit names the commit that was judged.
+- ReadyToMerge: a pull request changes nothing but one update, and a recent scan
+  shows that its image is better. In JSON, commit, base and title say what was
+  judged, and readyUntil is the time when that result ends.
 - Waiting: the update continues without you, for example after a scan, or once
   the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.

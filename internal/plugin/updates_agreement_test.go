@@ -39,6 +39,7 @@ const (
 	withEarly    = "proposal: {" + young + "removed: " + exploitedSet + "}, "
 	storedRemedy = "The stored remedy."
 
+	withOldScan    = "proposal: {tag: v2, verdict: Better, scanTime: '2020-01-01T00:00:00Z', removed: " + exploitedSet + "}, "
 	withProven     = "candidates: [{tag: v3}, {tag: v2, verdict: Better, removed: " + exploitedSet + "}], "
 	withMerged     = "pullRequest: {state: Merged, tag: v2, url: '" + pullRequestURL + "'}, "
 	withManualSync = "origin: {kind: Application, obstacle: {kind: Application, namespace: argocd, name: web, cause: ManualSync}}, "
@@ -104,6 +105,10 @@ func listStepCases() []stepCase {
 		{withProposal + withOpen("caveat: Outdated, ") + leftAlone, nextstep.NeedsPerson, "no longer matches its scan"},
 		{withProposal + withOpen("caveat: Conflicting, ") + leftAlone, nextstep.NeedsPerson, "Resolve the conflicts"},
 		{withProposal + withOpen("caveat: ChecksFailed, checks: {failed: e2e-tests}") + leftAlone, nextstep.NeedsPerson, "e2e-tests"},
+		{withProposal + withOpen("caveat: Retargeted, ") + leftAlone, nextstep.NeedsPerson, "whose base branch"},
+		{withProposal + withOpen("caveat: Retitled, ") + leftAlone, nextstep.NeedsPerson, "a user has edited"},
+		{withProposal + withOpen("declinedTags: [v3]") + open, nextstep.NeedsPerson, "reverted an earlier update"},
+		{withOldScan + withOpen("") + open, nextstep.Waiting, "The last complete scan is from 2020"},
 		{withOpen("caveat: Rejected, ") + leftAlone, nextstep.NeedsPerson, "Candor has rejected"},
 		{withOpen("caveat: Withdrawn, ") + leftAlone, nextstep.NeedsPerson, "may no longer be in the registry"},
 		{withProposal + withOpen("caveat: ChecksUnreadable, ") + open, nextstep.NeedsPerson, "Look at the checks"},

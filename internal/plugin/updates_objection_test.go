@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/test/ready"
 )
 
 // objectionCase is another tool's pull request for the tag "next".
@@ -147,9 +148,10 @@ func TestEachOutputAsksForTheReviewOfTheOnlyFix(t *testing.T) {
 	NewWithT(t).Expect(outputs["updates"]).To(And(ContainSubstring("1.0 → 2.0"), Not(ContainSubstring("Rebuild"))))
 }
 
-// addJudgments acts as the pullrequest controller, unless the status has judgments.
+// addJudgments acts as the pullrequest controller, unless the status has judgments, and then confirms a pull request that could be ready.
 func addJudgments(u *candorv1alpha1.ImageUpdate) {
 	if pr := u.Status.PullRequest; pr != nil && pr.Judgments == nil {
 		pr.Judgments = judgment.Note(u, []*candorv1alpha1.ImageUpdate{u}, noon).Judgments
 	}
+	ready.Confirm(u, noon)
 }

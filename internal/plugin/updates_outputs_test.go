@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/ui"
@@ -137,6 +138,10 @@ func TestEachOutputHasEachActionLinkWarningAndFix(t *testing.T) {
 		}
 
 		step, outputs := printStep(t, server, status)
+		if step.Reason == judgment.ReasonEarlierDecline { // the declined version has changed the action
+			texts = texts[1:]
+		}
+
 		required, _ := step.Sentences(noon).Fit(0)
 		for _, sentence := range required {
 			texts = append(texts, sentence.String())

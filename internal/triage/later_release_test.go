@@ -46,7 +46,7 @@ func TestEachVulnerabilityGetsTheReleaseThatRemovesIt(t *testing.T) {
 		"CVE-2": {"2.0.0", HaveExactElements(And(HaveField("Version", ""), HaveField("Message", HavePrefix("Upgrade to the tag 2.0.0"))))},
 		"CVE-3": {"", BeEmpty()},
 	} {
-		remedies := NewRemedies(nextstep.NewIndex([]candorv1alpha1.ImageUpdate{u}))
+		remedies := NewRemedies(nextstep.NewIndex([]candorv1alpha1.ImageUpdate{u}, time.Time{}))
 		g.Expect(remedies.Add(f, id, true)).To(Equal(want.version), id)
 		g.Expect(remedies.Rows(time.Time{})).To(want.rows, id)
 	}
@@ -61,5 +61,5 @@ func TestTheAdviceForAnImageOfAChartNamesThatImage(t *testing.T) {
 	u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionReady, Reason: candorv1alpha1.ReasonNoBetterImage}}
 	u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceChangeRelease}
 
-	NewWithT(t).Expect(NewUpdateRow(u).Title()).To(Equal("cache 1.6.41"))
+	NewWithT(t).Expect(NewUpdateRow(u, nextstep.Of(u)).Title()).To(Equal("cache 1.6.41"))
 }

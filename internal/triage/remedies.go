@@ -49,7 +49,7 @@ func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string
 func (r *Remedies) Rows(now time.Time) []*UpdateRow {
 	selected := r.findings.UnsortedList()
 	rows := slices.Concat(
-		listUpdates(copyUpdates(r.updates), selected, nextstep.Of, now),
+		listUpdates(copyUpdates(r.updates), selected, stepAt(now), now),
 		listUpdates(copyUpdates(r.later), selected, nextstep.OfLaterRelease, now),
 	)
 	slices.SortStableFunc(rows, CompareUpdates)

@@ -6,6 +6,7 @@ package triage
 import (
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,7 +19,7 @@ const removesA = "proposal: {tag: v2, verdict: Better, removed: {total: 1, top: 
 
 func TestAnOccurrenceNamesAnUpdateOnlyIfThatRemovesItsID(t *testing.T) {
 	g := NewWithT(t)
-	remedies := NewRemedies(nextstep.NewIndex([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", removesA), newUpdate(t, "team-a", "db", removesA)}))
+	remedies := NewRemedies(nextstep.NewIndex([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", removesA), newUpdate(t, "team-a", "db", removesA)}, time.Time{}))
 	occurrences := []Occurrence{
 		{Namespace: "team-a", Workload: "Deployment/web", Container: "app", ID: "A"},
 		{Namespace: "team-a", Workload: "Deployment/db", Container: "app", ID: "B"},
@@ -37,7 +38,7 @@ func TestAProblemMentionsAnUpdateThatAUserCanTake(t *testing.T) {
 		"": "^$",
 	} {
 		problems := []Problem{{finding: &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"}}}}
-		AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", status)}))
+		AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{newUpdate(t, "team-a", "web", status)}, time.Time{}))
 		NewWithT(t).Expect(problems[0].Reason).To(MatchRegexp(want), status)
 	}
 }
@@ -50,7 +51,7 @@ func TestAProblemOmitsTheUpdateOfThePreviousImage(t *testing.T) {
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Digest: "current"}}
 
 	problems := []Problem{{finding: f}}
-	AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{u}))
+	AddUpdates(problems, nextstep.NewIndex([]candorv1alpha1.ImageUpdate{u}, time.Time{}))
 	NewWithT(t).Expect(problems[0].Update).To(BeNil())
 }
 
@@ -84,6 +85,7 @@ func TestRowsWithDifferentEffectsStayApartAndFollowTheOpenIDs(t *testing.T) {
 }
 
 func TestATagThatWasPushedAgainIsNamedWithItsDigest(t *testing.T) {
-	row := NewUpdateRow(new(newUpdate(t, "a", "web", "proposal: {tag: v1, digest: 'sha256:0123456789abcdef'}")))
+	u := newUpdate(t, "a", "web", "proposal: {tag: v1, digest: 'sha256:0123456789abcdef'}")
+	row := NewUpdateRow(&u, nextstep.Of(&u))
 	NewWithT(t).Expect(row).To(And(HaveField("Title()", "web v1 → v1@sha256:0123456789ab"), HaveField("CountExploitsLeft()", BeZero())))
 }

@@ -45,10 +45,13 @@ type UpdateRow struct {
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
-	// Commit and IsVerified are set only if the pull request is ready. The state applies to that commit, and to no later one. IsVerified is
-	// true if a rendering has shown the effect of the edit.
-	Commit     string `json:"commit,omitempty"`
-	IsVerified bool   `json:"verified,omitempty"`
+	// These five fields are set only if the pull request is ready. The state applies to that commit, base branch and title, until that time.
+	// IsVerified is true if a rendering has shown the effect of the edit.
+	Commit           string    `json:"commit,omitempty"`
+	Base             string    `json:"base,omitempty"`
+	PullRequestTitle string    `json:"title,omitempty"`
+	ReadyUntil       time.Time `json:"readyUntil,omitzero"`
+	IsVerified       bool      `json:"verified,omitempty"`
 	nextstep.Step
 	// ImageUpdates holds NAMESPACE/NAME, and Workloads holds NAMESPACE/KIND/NAME. All four lists are sorted.
 	Namespaces   []string `json:"namespaces"`
@@ -63,14 +66,16 @@ type UpdateRow struct {
 	task *nextstep.Task
 }
 
-// NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
-func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow { return newUpdateRow(u, nextstep.Of(u)) }
-
-func newUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow {
+// NewUpdateRow describes one ImageUpdate with its step, without its Findings and its urgency.
+func NewUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow {
 	row := &UpdateRow{Step: step}
 	if row.State == nextstep.Ready {
-		row.Commit = judgment.JudgedCommit(u.Status.PullRequest)
-		row.IsVerified = u.Status.PullRequest.Verified
+		pr := u.Status.PullRequest
+		row.Commit = judgment.JudgedCommit(pr)
+		row.Base = pr.JudgedBranch
+		row.PullRequestTitle = pr.Title
+		row.ReadyUntil = judgment.ReadRecorded(u).ReadyUntil()
+		row.IsVerified = pr.Verified
 	}
 
 	image, proposal := u.Spec.Image, row.Candidate
@@ -107,7 +112,11 @@ func chartOf(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *candorv1alpha1.
 // ListUpdates returns the rows for the ImageUpdates that name one of the selected Findings, most urgent first. The images of a chart's
 // release share a row. So do the namespaces that run an image, unless their next steps differ.
 func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*UpdateRow {
-	return listUpdates(updates, selected, nextstep.Of, now)
+	return listUpdates(updates, selected, stepAt(now), now)
+}
+
+func stepAt(now time.Time) func(*candorv1alpha1.ImageUpdate) nextstep.Step {
+	return func(u *candorv1alpha1.ImageUpdate) nextstep.Step { return nextstep.At(u, now) }
 }
 
 func listUpdates(
@@ -129,7 +138,7 @@ func listUpdates(
 		if len(own) == 0 || u.Status.State == candorv1alpha1.UpdateObsolete {
 			continue
 		}
-		row := newUpdateRow(u, stepOf(u))
+		row := NewUpdateRow(u, stepOf(u))
 		key := row.key(u)
 		if byKey[key] == nil {
 			byKey[key] = row
@@ -138,7 +147,7 @@ func listUpdates(
 		byKey[key].add(u, own, now)
 	}
 	if len(rows) > 0 {
-		assignTasks(rows, nextstep.NewIndex(updates), selected, now)
+		assignTasks(rows, nextstep.NewIndex(updates, now), selected, now)
 	}
 	slices.SortFunc(rows, CompareUpdates)
 	return rows

@@ -4,14 +4,17 @@
 package triage
 
 import (
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/ready"
 )
 
 // newUpdate returns the ImageUpdate of an image whose Finding has the same name. status holds fields in YAML's flow style.
@@ -20,6 +23,7 @@ func newUpdate(t *testing.T, namespace, name, status string) candorv1alpha1.Imag
 	u.Namespace, u.Name, u.Spec.Image = namespace, name, candorv1alpha1.Artifact{Repository: name, Tag: "v1"}
 	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: name}}
 	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
+	ready.Confirm(&u, noon)
 	return u
 }
 
@@ -62,4 +66,17 @@ func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
 			"CRITICAL unfixed v1 Waiting [a/unfixed]",
 		))
 	}
+}
+
+func TestARowIsReadyOnlyUntilItsEvidenceEnds(t *testing.T) {
+	g := NewWithT(t)
+	updates := []candorv1alpha1.ImageUpdate{newUpdate(t, "a", "web", "proposal: {tag: v2}, pullRequest: {state: Open, url: URL, commit: c0ffee, "+
+		"judgedBranch: main, title: Update web, judgments: [{url: URL, version: v2, objection: None}]}")}
+	selected := []*candorv1alpha1.Finding{new(newFinding("web", "HIGH", func(f *candorv1alpha1.Finding) { f.Namespace = "a" }))}
+
+	row := ListUpdates(updates, selected, noon)[0]
+	g.Expect(json.Marshal(row)).To(ContainSubstring(`"commit":"c0ffee","base":"main","title":"Update web","readyUntil":"%s","state":"ReadyToMerge"`,
+		noon.Add(15*time.Minute).Format(time.RFC3339)))
+
+	g.Expect(ListUpdates(updates, selected, row.ReadyUntil)).To(HaveExactElements(And(HaveField("Reason", "Unconfirmed"), HaveField("Commit", ""))))
 }

@@ -60,7 +60,7 @@ func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name
 // indexFindings returns an index that is usable only after withReports or withoutReports.
 func indexFindings(name string, s *load.Snapshot) *index {
 	x := &index{
-		Snapshot: s, context: name, updates: nextstep.NewIndex(s.Updates),
+		Snapshot: s, context: name, updates: nextstep.NewIndex(s.Updates, s.Time),
 		records: make(map[*candorv1alpha1.Finding][]*triage.Record, len(s.Findings)), hasOwners: s.Ownership.Label != "" || triage.HasOwners(s.Findings),
 	}
 	unreadPolicies := sets.New[string]()

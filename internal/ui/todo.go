@@ -125,7 +125,7 @@ func (v *view) listTodo() todo {
 }
 
 func (v *view) newTaskUpdate(t *nextstep.Task, causes nextstep.Causes) *update {
-	row := triage.NewUpdateRow(t.Update.Resource)
+	row := triage.NewUpdateRow(t.Update.Resource, t.Update.Step)
 	row.Step, row.Findings = causes.Shorten(row.Step, row.Title()), t.Findings
 	for _, f := range t.Findings {
 		row.Namespaces = triage.AddName(row.Namespaces, f.Namespace)

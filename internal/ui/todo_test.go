@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/test/ready"
 )
 
 const (
@@ -43,6 +44,7 @@ func (b *backlog) add(name, installed, status string, packages ...string) *cando
 		u := candorv1alpha1.ImageUpdate{ObjectMeta: f.ObjectMeta}
 		u.Spec.Image, u.Spec.Containers = f.Spec.Evidence.Artifact, []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
 		NewWithT(b.t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
+		ready.Confirm(&u, march(9).Time)
 		b.Updates = append(b.Updates, u)
 	}
 	return f.Spec.Evidence

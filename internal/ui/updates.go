@@ -121,5 +121,5 @@ func (v *view) findUpdate(x *index, f *candorv1alpha1.Finding) *update {
 	if u == nil {
 		return nil
 	}
-	return &update{UpdateRow: triage.NewUpdateRow(u.Resource), now: v.Now}
+	return &update{UpdateRow: triage.NewUpdateRow(u.Resource, u.Step), now: v.Now}
 }

@@ -17,7 +17,7 @@ const unversioned = "conditions: [{type: Ready, status: 'False', reason: TagNotV
 
 func TestANewerBuildIsTheRemedyOnlyForWhatItRemoves(t *testing.T) {
 	g, l := NewWithT(t), List{}
-	u := newUpdate(parseUpdate(t, "advice: {action: DeployBuild, message: Deploy main., digest: d}, "+unversioned+", candidates: [{tag: main, "+
+	u := indexed(parseUpdate(t, "advice: {action: DeployBuild, message: Deploy main., digest: d}, "+unversioned+", candidates: [{tag: main, "+
 		"digest: d, adviceOnly: true, verdict: Better, removed: {total: 1, top: [{id: CVE-1}]}, remaining: {total: 1, top: [{id: CVE-2}]}}]"))
 	g.Expect(u.Step).To(And(HaveField("State", NeedsPerson), HaveField("Message", "Deploy main."), HaveField("Candidate", BeNil())))
 	tasks := l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-1", "CVE-2"))
@@ -28,7 +28,7 @@ func TestANewerBuildIsTheRemedyOnlyForWhatItRemoves(t *testing.T) {
 
 func TestASupportedBaseImageIsTheStepWithOrWithoutAFix(t *testing.T) {
 	g, l := NewWithT(t), List{}
-	u := newUpdate(parseUpdate(t, "advice: {action: ChangeBaseImage, message: Move on.}, "+unversioned))
+	u := indexed(parseUpdate(t, "advice: {action: ChangeBaseImage, message: Move on.}, "+unversioned))
 	l.AddVulnerabilities(newFinding("web"), u, maps.All(map[string]urgency.Entry{"CVE-1": {IsExploited: true}, "CVE-2": {IsFixable: true}}))
 	g.Expect(l.All()).To(HaveExactElements(HaveField("Kind", Mitigate), HaveField("Kind", Rebuild)))
 	g.Expect(l.All()).To(HaveEach(HaveField("Step()", HaveField("Message", "Move on."))))
@@ -52,7 +52,7 @@ func TestAPinnedCommitTagCountsAsUnversioned(t *testing.T) {
 }
 
 func TestAProposalKeepsItsCreditIfTheStepIsARestart(t *testing.T) {
-	u := newUpdate(parseUpdate(t, "advice: {action: Restart}, proposal: {tag: v2, verdict: Better, removed: {total: 1, top: [{id: CVE-1}]}}"))
+	u := indexed(parseUpdate(t, "advice: {action: Restart}, proposal: {tag: v2, verdict: Better, removed: {total: 1, top: [{id: CVE-1}]}}"))
 
 	g := NewWithT(t)
 	g.Expect(u.IsAdvice()).To(BeTrue())

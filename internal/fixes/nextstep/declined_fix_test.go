@@ -53,7 +53,7 @@ func TestEachStepLinksADeclinedFixForAnExploit(t *testing.T) {
 		g.Expect(strings.Count(row.String(), test.advice)).To(Equal(test.count), name)
 
 		if test.offer != fix {
-			leftOver := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(u), IDs: []string{"CVE-2026-1"}}}
+			leftOver := Task{Kind: Rebuild, Lead: Lead{Update: indexed(u), IDs: []string{"CVE-2026-1"}}}
 			leftOver.Urgency.Worst.IsExploited = true
 			g.Expect(strings.Count(leftOver.DescribeLeftOver().String(), test.advice)).To(Equal(test.count), name)
 		}

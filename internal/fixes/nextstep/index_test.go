@@ -5,6 +5,7 @@ package nextstep
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -32,7 +33,7 @@ func TestWhichAdviceAppliesToAContainer(t *testing.T) {
 		u.Spec.Image.Tag = "1.0.0"
 		u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "first"}, {Finding: "second"}}
 
-		NewWithT(t).Expect(newUpdate(u).AdviceFor(newFinding(test.finding))).To(MatchRegexp(test.want), "%+v", test)
+		NewWithT(t).Expect(indexed(u).AdviceFor(newFinding(test.finding))).To(MatchRegexp(test.want), "%+v", test)
 	}
 }
 
@@ -47,7 +48,7 @@ func TestAnIndexHasTheCurrentUpdatesAndThoseThatAreReady(t *testing.T) {
 	} {
 		u := parseUpdate(t, status)
 		u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}, {Finding: "api"}}
-		index := NewIndex([]candorv1alpha1.ImageUpdate{*u})
+		index := NewIndex([]candorv1alpha1.ImageUpdate{*u}, time.Time{})
 
 		g := NewWithT(t)
 		g.Expect(index.For(newFinding("web")) != nil).To(Equal(want.isFound), status)
@@ -72,8 +73,10 @@ func TestAnUpdateWithoutHashesRemovesAnUnlistedIDOnlyIfItCannotRemain(t *testing
 		u := parseUpdate(t, "scan: {}, proposal: {tag: v2, removed: "+test.removed+", remaining: "+test.remaining+"}")
 		u.Status.Scan.FixableHash = imageupdate.FixableHash(u)
 
-		kind, _ := newUpdate(u).KindFor("CVE-3", urgency.Entry{IsFixable: test.isFixable})
+		kind, _ := indexed(u).KindFor("CVE-3", urgency.Entry{IsFixable: test.isFixable})
 		takesStep := kind == TakeStep
 		NewWithT(t).Expect(takesStep).To(Equal(test.want), "%+v", test)
 	}
 }
+
+func indexed(u *candorv1alpha1.ImageUpdate) *Update { return newUpdate(u, time.Time{}) }

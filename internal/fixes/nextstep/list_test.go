@@ -55,7 +55,7 @@ func TestAPlanHasOneStepForEachResourceAndRoomForAnImage(t *testing.T) {
 
 func TestAnUpdateComesBeforeTheRebuildForWhatItLeaves(t *testing.T) {
 	g, l := NewWithT(t), List{}
-	u := newUpdate(parseUpdate(t, "proposal: {tag: v2, removed: {total: 1, top: [{id: CVE-1}]}}"))
+	u := indexed(parseUpdate(t, "proposal: {tag: v2, removed: {total: 1, top: [{id: CVE-1}]}}"))
 	l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-1", "CVE-2", "CVE-3"))
 	g.Expect(l.All()).To(HaveExactElements(HaveField("IDs", ConsistOf("CVE-1")), HaveField("IDs", ConsistOf("CVE-2", "CVE-3"))))
 	g.Expect(l.First(3)).To(HaveExactElements(HaveField("Kind", TakeStep)))
@@ -82,9 +82,9 @@ func TestAnUpdateIsTheRemedyForExactlyWhatItRemoves(t *testing.T) {
 		resource := parseUpdate(t, "scan: {}")
 		resource.Status.Proposal = new(baseline.Judge(candorv1alpha1.Candidate{Tag: "v2"}, after))
 		resource.Status.Scan.FixableHash = imageupdate.FixableHash(resource)
-		u := newUpdate(resource)
+		u := indexed(resource)
 		resource.Status.Proposal.RemovedHashes = "" // as version 0.7.0 stored it
-		stored := newUpdate(resource)
+		stored := indexed(resource)
 		for _, e := range before.Entries {
 			entry, isRemoved := urgency.Entry{IsFixable: e.Fixed != "", Rank: baseline.Filter.Rank(e)}, !slices.Contains(after.Entries, e)
 			g.Expect(u.isRemedyFor(e.ID, entry)).To(Equal(isRemoved), "seed %d: %s", seed, e.ID)
@@ -97,7 +97,7 @@ func TestAnUpdateIsTheRemedyForExactlyWhatItRemoves(t *testing.T) {
 		g.Expect(u.isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
 
 		resource.Spec.FixableHash = "after a new CVE"
-		g.Expect(newUpdate(resource).isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
+		g.Expect(indexed(resource).isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
 	}
 	g.Expect(unlisted).To(BeNumerically(">", 0), "a stored update also gets credit beyond the IDs that it lists")
 }
@@ -109,7 +109,7 @@ func TestAPlanDeniesNoFixBecauseAListIsCutOff(t *testing.T) {
 		"removed: {total: 1, top: [{id: CVE-1}]}, remaining: {total: 1, top: [{id: CVE-2}]}":  "leaves CVE-2",
 	} {
 		var l List
-		u := newUpdate(parseUpdate(t, "proposal: {tag: v2, "+fields+"}"))
+		u := indexed(parseUpdate(t, "proposal: {tag: v2, "+fields+"}"))
 		tasks := l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-2"))
 		NewWithT(t).Expect(tasks[Rebuild].DescribeLeftOver()).To(ContainSubstring(want))
 	}
@@ -121,7 +121,7 @@ func TestOnlyACompleteSearchShowsThatARebuildIsNeeded(t *testing.T) {
 		noCandidates: true, noCandidates + ", registryCheck: {partialList: true}": false, "conditions: [{type: Ready, reason: Scanning}]": false,
 		noCandidates + ", registryCheck: {kind: Tags}": true,
 	} {
-		task := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(parseUpdate(t, status))}}
+		task := Task{Kind: Rebuild, Lead: Lead{Update: indexed(parseUpdate(t, status))}}
 		NewWithT(t).Expect(task.NeedsRebuild()).To(Equal(want), status)
 	}
 	NewWithT(t).Expect((&Task{Kind: Rebuild}).NeedsRebuild()).To(BeFalse())
@@ -131,7 +131,7 @@ func TestAProvidersAddOnsShareOneStep(t *testing.T) {
 	var l List
 	for _, name := range []string{"coredns", "kube-proxy", "aws-node"} {
 		status := "advice: {action: UpdateAddOn, message: " + name + "}, conditions: [{type: Ready, status: 'True', reason: NoCandidates}]"
-		l.AddVulnerabilities(newFinding(name), newUpdate(parseUpdate(t, status)), fixable(findings.Critical, "CVE-"+name))
+		l.AddVulnerabilities(newFinding(name), indexed(parseUpdate(t, status)), fixable(findings.Critical, "CVE-"+name))
 	}
 	l.AddVulnerabilities(newFinding("web"), nil, fixable(findings.High, "CVE-1"))
 

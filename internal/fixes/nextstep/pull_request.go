@@ -5,6 +5,7 @@ package nextstep
 
 import (
 	"cmp"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -44,10 +45,10 @@ func isForOffer(u *candorv1alpha1.ImageUpdate) bool {
 }
 
 // stepOfPullRequest prints the judgment on the open pull request, unless Candor cannot confirm that the judgment is current.
-func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
+func stepOfPullRequest(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	pr := u.Status.PullRequest
 	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
-	j := judgment.ReadRecorded(u).WithCaveat()
+	j := judgment.ReadRecorded(u).At(now)
 	lead := sentenceOf(pr.URL, pr.Tag, j)
 
 	var step Step

@@ -3,7 +3,7 @@
 
 // Package nextstep decides what to do about a vulnerable image. Chat, the plugin and the pages only print its results, so they agree.
 //
-//	Of              the Step of one ImageUpdate: who has to act, the link, and what the step removes and leaves
+//	At, Of          the Step of one ImageUpdate: who has to act, the link, and what the step removes and leaves
 //	Step.Sentences  that Step in words, which an output formats, and may shorten with Sentences.Fit
 //	List            the Tasks for many Findings, most urgent first
 //
@@ -132,12 +132,16 @@ func (s Step) until(t metav1.Time) Step {
 	return s
 }
 
-// Of returns the next step for an ImageUpdate.
-func Of(u *candorv1alpha1.ImageUpdate) Step {
+// Of returns the next step for a message, which is read later. A pull request is Ready if it was at the manager's last check.
+func Of(u *candorv1alpha1.ImageUpdate) Step { return At(u, time.Time{}) }
+
+// At returns the next step for a reader who may act at once. A pull request is Ready only if its evidence is current at the given time. If
+// that time is zero, At is like Of.
+func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	linked := imageupdate.WithLinkedOffer(u)
 	addresses := listAddresses(u.Status.PullRequest)
 
-	step := stepOf(linked)
+	step := stepOf(linked, now)
 	step.body = step.body.withLinks(addresses)
 	step.notes = listNotes(linked, step)
 	step.later = describeLater(linked, step)
@@ -149,12 +153,12 @@ func Of(u *candorv1alpha1.ImageUpdate) Step {
 	return step.withTexts()
 }
 
-func stepOf(u *candorv1alpha1.ImageUpdate) Step {
+func stepOf(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	var step Step
 	offer := u.Status.Offer()
 	switch awaited := findAwaited(u); {
 	case HasPullRequest(u):
-		step = stepOfPullRequest(u)
+		step = stepOfPullRequest(u, now)
 	case awaited != nil:
 		step = stepOfMinimumAge(u, awaited)
 	case offer != nil:

@@ -55,7 +55,7 @@ func TestImagesShareATaskIfOneActionUpdatesThem(t *testing.T) {
 		for i, repository := range test.repositories {
 			f := newFinding(fmt.Sprint("workload-", i))
 			f.Spec.Evidence.Artifact.Repository = repository
-			l.AddVulnerabilities(f, newUpdate(parseUpdate(t, test.status)), fixable(findings.High, "CVE-1"))
+			l.AddVulnerabilities(f, indexed(parseUpdate(t, test.status)), fixable(findings.High, "CVE-1"))
 		}
 		NewWithT(t).Expect(l.All()).To(HaveLen(test.tasks), name)
 	}
@@ -87,7 +87,7 @@ func TestAnUpdateThatNeedsNoUserComesLast(t *testing.T) {
 	} {
 		g := NewWithT(t)
 		l := List{IsIdle: func(f *candorv1alpha1.Finding) bool { return f.Name == test.idle }}
-		u := newUpdate(parseUpdate(t, removingOffer+"pullRequest: {wait: {reason: Budget}}"))
+		u := indexed(parseUpdate(t, removingOffer+"pullRequest: {wait: {reason: Budget}}"))
 		critical := urgency.Entry{IsFixable: true, Rank: findings.Critical, IsExploited: test.isExploited}
 		l.AddVulnerabilities(newFinding("waiting"), u, oneEntry("CVE-1", critical))
 		l.AddVulnerabilities(newFinding("rebuild"), nil, fixable(findings.High, "CVE-2"))
@@ -140,7 +140,7 @@ func TestWhatATaskSaysBesidesItsVulnerability(t *testing.T) {
 		var l List
 		f := newFinding("web")
 		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{EndOfLifeOS: "debian 9"}
-		l.AddVulnerabilities(f, newUpdate(parseUpdate(t, test.status)), oneEntry("CVE-1", test.entry))
+		l.AddVulnerabilities(f, indexed(parseUpdate(t, test.status)), oneEntry("CVE-1", test.entry))
 
 		g := NewWithT(t)
 		task := l.All()[0]

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
@@ -32,8 +33,8 @@ type Update struct {
 	isCurrent          bool
 }
 
-func newUpdate(resource *candorv1alpha1.ImageUpdate) *Update {
-	u := &Update{Step: Of(resource), Resource: resource}
+func newUpdate(resource *candorv1alpha1.ImageUpdate, now time.Time) *Update {
+	u := &Update{Step: At(resource, now), Resource: resource}
 	u.target = u.Candidate
 	if u.target == nil && u.IsAdvice() {
 		u.target = imageupdate.Advised(resource)
@@ -121,15 +122,15 @@ type Index map[indexKey]*Update
 // indexKey has the digest, because right after a rollout, the previous image's ImageUpdate still lists the Finding.
 type indexKey struct{ namespace, finding, digest string }
 
-// NewIndex keeps pointers into updates.
-func NewIndex(updates []candorv1alpha1.ImageUpdate) Index {
+// NewIndex keeps pointers into updates. now is as for At.
+func NewIndex(updates []candorv1alpha1.ImageUpdate, now time.Time) Index {
 	index := Index{}
 	for i := range updates {
 		resource := &updates[i]
 		if resource.Status.State == candorv1alpha1.UpdateObsolete {
 			continue
 		}
-		u := newUpdate(resource)
+		u := newUpdate(resource, now)
 		for _, c := range resource.Spec.Containers {
 			index[indexKey{resource.Namespace, c.Finding, resource.Spec.Image.Digest}] = u
 		}

@@ -25,12 +25,12 @@ func urgent(tag string) candorv1alpha1.Candidate {
 }
 
 func (f *fixture) expectReady(u *candorv1alpha1.ImageUpdate, number int) {
-	f.ExpectWithOffset(1, triage.NewUpdateRow(u)).To(And(
+	f.ExpectWithOffset(1, triage.NewUpdateRow(u, nextstep.Of(u))).To(And(
 		HaveField("State", nextstep.Ready), HaveField("Commit", f.git.PullRequests()[number-1].Commit), HaveField("IsVerified", true)))
 }
 
 func (f *fixture) expectReview(u *candorv1alpha1.ImageUpdate) {
-	f.ExpectWithOffset(1, triage.NewUpdateRow(u)).To(And(
+	f.ExpectWithOffset(1, triage.NewUpdateRow(u, nextstep.Of(u))).To(And(
 		HaveField("State", nextstep.NeedsPerson), HaveField("Reason", "OtherChanges"), HaveField("Commit", "")))
 }
 
@@ -147,7 +147,7 @@ func TestADeclinedVersionThatRemovesAnExploitHasTheAdviceToReopenIt(t *testing.T
 
 	f.git.Reopen(1)
 	f.settle(poll, u)
-	f.expectReady(u, 1)
+	f.Expect(nextstep.Of(u)).To(And(HaveField("PullRequest", HaveSuffix("/pull/1")), HaveField("Reason", "EarlierDecline")))
 }
 
 func TestAnotherToolsDeclinedFixKeepsItsLinkAtNoCost(t *testing.T) {
