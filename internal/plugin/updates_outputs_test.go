@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/internal/ui"
 	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -51,7 +52,7 @@ func readHTML(page string) printed {
 	return printed{html.UnescapeString(htmlElement.ReplaceAllString(anchor.ReplaceAllString(page, "$1"), "")), links}
 }
 
-// printMessage adds a message as Slack, Teams and a mailbox receive it.
+// printMessage adds a message as Slack, Teams, a mailbox and Alertmanager receive it.
 func printMessage(t *testing.T, outputs map[string]printed, server *sinkserver.Server, name string, m notify.Message) {
 	for format, text := range map[sinkserver.Format]string{
 		sinkserver.Slack: sinkserver.WithoutMarkup(html.UnescapeString(bodies.Slack(m.Message).Text)),
@@ -66,6 +67,11 @@ func printMessage(t *testing.T, outputs map[string]printed, server *sinkserver.S
 
 	outputs[name+" in a mail"] = readHTML(m.Email().HTML)
 	outputs[name+" in a plain mail"] = printed{text: m.Email().Text}
+
+	if len(m.Updates) > 0 {
+		alert := bodies.DecodeAs[[]sinkformat.Alert](candorv1alpha1.SinkAlertmanager, m.Message)[0]
+		outputs[name+" in an alert"] = printed{text: sinkserver.WithoutMarkup(alert.Annotations["description"])}
+	}
 }
 
 // printStep returns the step of an ImageUpdate, and all outputs that are about it.

@@ -47,6 +47,8 @@ type span struct {
 	limit int
 	// url is the address that the span links to, if any.
 	url string
+	// label is the short form of an address.
+	label string
 }
 
 func (s span) linkTo(url string) span {
@@ -60,7 +62,7 @@ const (
 	stylePlain style = iota
 	styleBold
 	styleCode
-	// styleAddress is for the address of a pull request. The text is the label for a format that cannot wrap an address.
+	// styleAddress is for the address of a pull request, which is both the text and the url.
 	styleAddress
 )
 

@@ -61,7 +61,7 @@ func (l stepLimits) formatPart(part nextstep.Part) span {
 	case nextstep.StyleOwn:
 		return plain("%s", part.Text)
 	case nextstep.StyleLink:
-		return span{style: styleAddress, text: part.Label(), url: part.Text}
+		return span{style: styleAddress, text: part.Text, url: part.Text, label: part.Label()}
 	default:
 		return code(cleanText(part.Text), l.quote)
 	}

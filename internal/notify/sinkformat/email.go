@@ -98,14 +98,10 @@ func formatHTMLSpan(s span) string {
 }
 
 func (s span) cleanText() string {
-	switch s.style {
-	case stylePlain:
+	if s.style == stylePlain || s.style == styleAddress {
 		return s.text
-	case styleAddress:
-		return s.url
-	default:
-		return findings.Clean(s.text, s.limit)
 	}
+	return findings.Clean(s.text, s.limit)
 }
 
 func (s span) hasWebLink() bool {

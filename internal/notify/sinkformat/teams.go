@@ -98,6 +98,8 @@ func newTextRun(s span) textRun {
 		run.Text, run.Weight = findings.Clean(s.text, s.limit), "Bolder"
 	case styleCode:
 		run.Text, run.FontType = findings.Clean(s.text, s.limit), "Monospace"
+	case styleAddress: // a card does not wrap an address, so a phone would hide its end
+		run.Text = s.label
 	}
 	if s.url != "" {
 		run.SelectAction = &cardAction{Type: "Action.OpenUrl", URL: s.url}
