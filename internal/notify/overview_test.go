@@ -80,6 +80,9 @@ func TestTheFirstSummaryIsAPlan(t *testing.T) {
 	parts := s.target.Plan(s.findings, s.now).Messages[0].Split()
 	s.Expect(bodies.ChatText(parts[0].Message)).To(And(ContainSubstring("5 open"), Not(ContainSubstring("Merge"))))
 	s.Expect(bodies.ChatText(parts[1].Message)).To(HavePrefix("Next steps"))
+	steps := parts[1].Split()
+	s.Expect(bodies.ChatText(steps[0].Message)).To(And(ContainSubstring("\n1. shop/search"), Not(ContainSubstring("\n2. "))))
+	s.Expect(bodies.ChatText(steps[1].Split()[1].Message)).To(HavePrefix("Next steps\n3. KSV017"))
 	s.Expect(s.reads).To(Equal(5+maxSteps), "Findings with the same IDs need one request")
 
 	s.Expect(s.deliver()).To(BeEmpty())

@@ -21,7 +21,7 @@ type division struct {
 	remaining int
 }
 
-// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news or the image updates.
+// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news, the steps or the image updates.
 // It returns nil if m cannot be divided.
 func (m Message) Split() []Message {
 	var first, second Message
@@ -35,6 +35,8 @@ func (m Message) Split() []Message {
 		m.pending = nil // each part has all news about its Findings
 	case len(m.News) > 1:
 		first, second = m.splitLines()
+	case len(m.Steps) > 1:
+		first, second = m.splitSteps()
 	case len(m.Updates) > 1:
 		first, second = m.splitUpdates()
 	default:
@@ -75,6 +77,22 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 	part.News = lines
 	part.Key = hash(m.Key, string(lines[0].Change), fmt.Sprint(lines[0].IDs, len(lines)))
 	return part
+}
+
+// splitSteps leaves all other content in the first part.
+func (m Message) splitSteps() (first, second Message) {
+	middle := len(m.Steps) / 2
+
+	first = Message{Message: m.Message, announcing: m.announcing}
+	first.Steps = m.Steps[:middle]
+	first.Key = hash(m.Key, "first steps")
+
+	second = Message{Message: m.Message}
+	second.News, second.Events = nil, nil
+	second.Steps = m.Steps[middle:]
+	second.EarlierSteps += middle
+	second.Key = hash(m.Key, "later steps")
+	return first, second
 }
 
 // splitUpdates keeps the updates of one pull request together if it can, so that only one part has the link.

@@ -20,15 +20,16 @@ func (m Message) describeSteps() []section {
 	var sections []section
 	causes := nextstep.Causes{}
 	limits := usualLimits
-	if m.Overview == nil { // the sink has rejected the whole message, and the steps cannot be divided further
+	if m.Overview == nil { // the sink has rejected the whole message
 		limits = tightLimits
 	}
 	for i, step := range m.Steps {
+		number := m.EarlierSteps + i + 1
 		if step.Update != nil {
-			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", i+1)))
+			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", number)))
 		}
 		lines := m.describeTodo(step, limits)
-		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", i+1))
+		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", number))
 		if step.isIdle() && !m.Steps[0].isIdle() {
 			lines[0] = append(lines[0], plain(" No Pod runs it, so it is less urgent."))
 		}

@@ -66,6 +66,8 @@ type Message struct {
 	// Overview and Steps are set only for chat sinks, in addition to Summary or Digest.
 	Overview *Overview
 	Steps    []Todo
+	// EarlierSteps is the number of steps that other parts of a divided message have before these.
+	EarlierSteps int
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
 	Advice map[types.UID]nextstep.Sentences
 }
