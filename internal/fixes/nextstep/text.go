@@ -102,10 +102,14 @@ func describeFurtherAdvice(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 	}
 
 	isUnderWay := s.PullRequest != "" || s.AwaitsRollout
-	if s.needsUser() && !isUnderWay {
+	switch {
+	case isUnderWay && advice.Action == candorv1alpha1.AdviceChangeResource: // the pull request makes that change
+		return nil
+	case s.needsUser() && !isUnderWay:
 		return say(RoleAction, quote(advice.Message))
+	default:
+		return say(RoleDetail, quote(advice.Message))
 	}
-	return say(RoleDetail, quote(advice.Message))
 }
 
 // describeLeft returns a warning if c leaves an exploited or CRITICAL vulnerability.

@@ -62,7 +62,7 @@ func TestEachSentenceHasItsRole(t *testing.T) {
 		"an unscanned release":             {removingOffer + later + "}]", "tag 9.0", RoleDetail},
 		"a release without the exploit":    {removingOffer + later + "verdict: Better, removed: {total: 9, exploited: 1}}]", "tag 9.0", RoleFix},
 		"an operator besides an error":     {removingOffer + operator + git("False"), "Operator.", RoleAction},
-		"an operator besides a merge":      {removingOffer + operator + openRecord + "}", "Operator.", RoleDetail},
+		"an operator besides a wait":       {removingOffer + operator + "pullRequest: {wait: {reason: Budget}}", "Operator.", RoleDetail},
 		"a patch before a rate limit":      {limited + "]", "image v2 removes 2", RoleFix},
 	} {
 		sentences := Of(parseUpdate(t, test.status)).Sentences(noon)
@@ -134,7 +134,7 @@ func TestTheAdviceIsStatedOnceWhereItApplies(t *testing.T) {
 		want   int
 	}{
 		"as the step":                {removingOffer, 1},
-		"next to a pull request":     {removingOffer + openRecord + "}", 1},
+		"not next to a pull request": {removingOffer + openRecord + "}", 0},
 		"while the search runs":      {"conditions: [{type: Ready, reason: Scanning}]", 1},
 		"not for an awaited version": {youngCandidate + "conditions: [{type: Ready, reason: TooNew}]", 0},
 	} {
