@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"strings"
+	"time"
 )
 
 // RequireUpToDate lets a pull request be merged into "main" only if its branch is up to date, and the named check has passed. The owner
@@ -58,8 +60,30 @@ func (r *Repository) DismissReview(number, id int64) {
 	r.send(http.MethodPost, fmt.Sprintf("/pulls/%d/reviews/%d/dismissals", number, id), map[string]string{"message": "Resolved"})
 }
 
-// WaitForQueues waits until Gitea has processed all commits, which it does in the background.
-func (r *Repository) WaitForQueues() {
+// WaitUntilBehind waits until only an outdated branch blocks a pull request. Gitea compares the branches in the background.
+func (r *Repository) WaitUntilBehind(number int64) {
 	r.t.Helper()
-	r.server.administer(r.t, "manager flush-queues")
+	r.waitForRefusal(number, "behind the base branch")
+}
+
+// WaitUntilMergeable waits until no rule blocks a pull request.
+func (r *Repository) WaitUntilMergeable(number int64) {
+	r.t.Helper()
+	r.waitForRefusal(number, "head out of date")
+}
+
+// waitForRefusal requests the merge of a commit that does not exist, because Gitea names a blocking rule only in a refusal.
+func (r *Repository) waitForRefusal(number int64, cause string) {
+	r.t.Helper()
+	request := map[string]string{"Do": "squash", "head_commit_id": strings.Repeat("1", 40)}
+	for {
+		status, body := r.try(http.MethodPost, fmt.Sprintf("/pulls/%d/merge", number), request)
+		if strings.Contains(string(body), cause) {
+			return
+		}
+		if status != http.StatusMethodNotAllowed && status != http.StatusConflict {
+			r.t.Fatalf("checking pull request %d: status %d: %s", number, status, body)
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
 }

@@ -40,7 +40,6 @@ func newGiteaJob(t *testing.T) *giteaJob {
 
 // row returns Candor's claim about the commit that a pull request has now.
 func (j *giteaJob) row(number int64) row {
-	j.repository.WaitForQueues()
 	for _, pull := range j.repository.PullRequests() {
 		if pull.Number == number {
 			return newReadyRow(pull.URL, pull.Head.SHA)
@@ -99,7 +98,7 @@ func TestOnGiteaAChangeSinceCandorsLastPollStopsTheMerge(t *testing.T) {
 
 	t.Log("merges a branch that is behind, because no rule forbids that")
 	r.Commit("main", map[string]string{"notes.txt": "Another change"})
-	r.WaitForQueues()
+	r.WaitUntilMergeable(1)
 	j.Expect(j.run(web)).To(merge())
 	j.Expect(r.File("main", "web.yaml")).To(Equal(newImage))
 	j.Expect(r.File("main", "db.yaml")).To(Equal(oldImage))
@@ -114,13 +113,18 @@ func TestOnGiteaTwoFixesMergeInTurnIfBranchesMustBeUpToDate(t *testing.T) {
 	r.SetCheck("db", "ci", "success")
 	beforeUpdate := j.row(2)
 
-	j.Expect(j.run(j.row(1), beforeUpdate)).To(haveResult(0, "Merged ", "\nRequested an update "))
+	r.WaitUntilMergeable(1)
+	j.Expect(j.run(j.row(1))).To(merge())
+
+	r.WaitUntilBehind(2)
+	j.Expect(j.run(beforeUpdate)).To(updateBranch())
 	j.Expect(r.File("main", "db.yaml")).To(Equal(oldImage))
 
 	j.Expect(j.run(beforeUpdate)).To(refuse("has not judged its latest commit"))
 	j.Expect(j.run(j.row(2))).To(refuseChecks())
 
 	r.SetCheck("db", "ci", "success")
+	r.WaitUntilMergeable(2)
 	j.Expect(j.run(j.row(2))).To(merge())
 	j.Expect(r.File("main", "web.yaml")).To(Equal(newImage))
 	j.Expect(r.File("main", "db.yaml")).To(Equal(newImage))
