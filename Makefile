@@ -106,6 +106,10 @@ LLAMA := $(call tool,llama)
 CRANE := $(call tool,crane)
 HELM := $(call tool,helm)
 GREMLINS := $(call tool,gremlins)
+# GitHub's OpenAPI descriptions come from the npm package @octokit/openapi. The checksum is the SHA-256 of its archive.
+GITHUB_OPENAPI_VERSION := 23.0.2
+GITHUB_OPENAPI_CHECKSUM := 71a18407dd5e8464f4e0525daf03deabbe65abd9287d6adc7b5d98f516cd0d0c
+GITHUB_OPENAPI := $(TOOLS)/github-openapi-$(GITHUB_OPENAPI_VERSION)
 
 # Each tool is built as a dependency of another module, so it cannot read its version from the build information.
 SDK_VERSION := github.com/operator-framework/operator-sdk/internal/version
@@ -275,7 +279,7 @@ golden: ## Recreate the testdata/messages.golden files
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
-	@$(control_plane); packages=$$($(call packages_with,'testing.Short()',cmd internal test/bench test/integration)); \
+	@$(control_plane); packages=$$($(call packages_with,'testing.Short()',cmd internal test/bench test/integration test/recipe)); \
 		go test $(TESTFLAGS) -skip=$(SPECS) $$packages
 	@$(control_plane); packages=$$($(call packages_with,'Label("long")',test/integration)); \
 		go test $(TESTFLAGS) -run=$(SPECS) $$packages -ginkgo.label-filter=long
@@ -288,6 +292,16 @@ test-race: ## Run the unit and integration tests with the race detector; needs a
 .PHONY: test-release
 test-release: ## Publish two releases under another owner's name to a local registry and catalog, and install one
 	@$(control_plane); TEST_RELEASE=1 RELEASE_GOFLAGS="$$GOFLAGS" $(test_checks) -run TestReleaseCanBeInstalledFromTheRegistry ./packaging
+
+.PHONY: test-openapi
+test-openapi: $(GITHUB_OPENAPI)/api.github.com.json ## Compare the requests to GitHub, and the fake server's responses, with GitHub's OpenAPI descriptions; needs npm
+	GITHUB_OPENAPI=$(GITHUB_OPENAPI) go test -count=1 $(TESTFLAGS) ./test/openapi
+
+$(GITHUB_OPENAPI)/api.github.com.json:
+	mkdir -p $(@D)
+	cd $(@D) && npm pack --silent @octokit/openapi@$(GITHUB_OPENAPI_VERSION)
+	cd $(@D) && echo '$(GITHUB_OPENAPI_CHECKSUM)  octokit-openapi-$(GITHUB_OPENAPI_VERSION).tgz' | shasum --algorithm 256 --check
+	cd $(@D) && tar --extract --strip-components 2 --file *.tgz package/generated/ghes-3.17.json package/generated/$(@F) && rm *.tgz
 
 .PHONY: eval
 eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to a small local model

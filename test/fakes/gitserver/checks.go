@@ -46,7 +46,7 @@ func (g gitHub) listCheckRuns(r *http.Request) (int, any) {
 	list := []object{}
 	for i, run := range slices.Backward(slices.Concat(found.actionsRuns, found.appRuns)) {
 		out := formatRun(i+1, run)
-		out["started_at"] = time.Unix(run.Start, 0)
+		out["app"], out["started_at"] = object{"id": 1}, time.Unix(run.Start, 0)
 		if run.Conclusion != "" {
 			out["completed_at"] = time.Unix(run.End, 0)
 		}
@@ -64,7 +64,7 @@ func (g gitHub) listWorkflowRuns(r *http.Request) (int, any) {
 	list := []object{}
 	for i, run := range slices.Backward(g.findChecks(r.URL.Query().Get("head_sha")).actionsRuns) {
 		out := formatRun(i+1, run)
-		out["workflow_id"] = run.Workflow
+		out["workflow_id"], out["event"] = run.Workflow, "pull_request"
 		list = append(list, out)
 	}
 	return http.StatusOK, object{"total_count": len(list), "workflow_runs": selectPage(r, list, 30)}

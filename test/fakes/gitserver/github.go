@@ -37,6 +37,8 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 		mux.Handle("POST /api/v3/app/installations/7/access_tokens", route(g.serveApp))
 		mux.Handle("GET /api/v3/app", route(g.serveApp))
 		mux.Handle("GET /api/v3/user", g.authorize(func(*http.Request) (int, any) { return http.StatusOK, object{"id": 1} }))
+		mux.Handle("GET /api/v3/installation/repositories", g.authorize(listInstalled))
+		mux.Handle("/", route(func(*http.Request, http.Header) (int, any) { return http.StatusNotFound, "Not Found" }))
 		return record(mux)
 	})
 }
@@ -63,6 +65,10 @@ func (g gitHub) authorize(handle func(*http.Request) (int, any)) route {
 func (g gitHub) getRepository(r *http.Request) (int, any) {
 	canPush := g.restriction != ReadOnly && r.Header.Get("Authorization") != "Bearer "+InstallationToken
 	return http.StatusOK, object{"default_branch": "main", "archived": g.restriction == Archived, "permissions": object{"push": canPush}}
+}
+
+func listInstalled(*http.Request) (int, any) {
+	return http.StatusOK, object{"total_count": 1, "repositories": []object{{"name": Name}}}
 }
 
 const notAccessible = "Resource not accessible by personal access token"
