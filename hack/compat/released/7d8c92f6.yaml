@@ -285,6 +285,7 @@ ClusterSignalPolicy/v1alpha1.status.sinks[].fixesStartTime: {"format":"date-time
 ClusterSignalPolicy/v1alpha1.status.sinks[].greetingTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ClusterSignalPolicy/v1alpha1.status.sinks[].lastDigest: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ClusterSignalPolicy/v1alpha1.status.sinks[].lastDigestTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ClusterSignalPolicy/v1alpha1.status.sinks[].linksStartTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ClusterSignalPolicy/v1alpha1.status.sinks[].name: {"maxLength":63,"type":"string"}
 ClusterSignalPolicy/v1alpha1.status.sinks[].refusedRecipients: {"maxItems":20,"type":"array","x-kubernetes-list-type":"atomic"}
 ClusterSignalPolicy/v1alpha1.status.sinks[].refusedRecipients[]: {"required":["address","code"],"type":"object"}
@@ -728,6 +729,11 @@ Finding/v1alpha1.spec.summary: {"maxLength":1024,"type":"string"}
 Finding/v1alpha1.spec.tracking: {"type":"object"}
 Finding/v1alpha1.spec.tracking.digests: {"maxItems":10,"type":"array","x-kubernetes-list-type":"atomic"}
 Finding/v1alpha1.spec.tracking.digests[]: {"maxLength":160,"type":"string"}
+Finding/v1alpha1.spec.tracking.end: {"required":["reason"],"type":"object"}
+Finding/v1alpha1.spec.tracking.end.late: {"type":"boolean"}
+Finding/v1alpha1.spec.tracking.end.reason: {"maxLength":64,"minLength":1,"type":"string"}
+Finding/v1alpha1.spec.tracking.end.runDigest: {"maxLength":64,"type":"string"}
+Finding/v1alpha1.spec.tracking.failedBy: {"maxLength":64,"type":"string"}
 Finding/v1alpha1.spec.tracking.imageIDs: {"maxItems":10,"type":"array","x-kubernetes-list-type":"atomic"}
 Finding/v1alpha1.spec.tracking.imageIDs[]: {"required":["id"],"type":"object"}
 Finding/v1alpha1.spec.tracking.imageIDs[].id: {"maxLength":160,"minLength":1,"type":"string"}
@@ -742,6 +748,7 @@ Finding/v1alpha1.spec.tracking.renamedIDs[].id: {"maxLength":256,"minLength":1,"
 Finding/v1alpha1.spec.tracking.repository: {"maxLength":1024,"type":"string"}
 Finding/v1alpha1.spec.tracking.ruleProofs: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.tracking.scoredRatings: {"maxLength":8192,"type":"string"}
+Finding/v1alpha1.spec.tracking.unfixedRules: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan: {"type":"object"}
 Finding/v1alpha1.spec.upgradePlan.endOfLifeOS: {"maxLength":64,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan.hash: {"maxLength":64,"type":"string"}
@@ -895,7 +902,9 @@ ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.top[].package: {"maxLen
 ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.candidates[].additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].addsOnlyUnselected: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.candidates[].adviceOnly: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.candidates[].beyondScope: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -918,6 +927,7 @@ ImageUpdate/v1alpha1.status.candidates[].chart.name: {"maxLength":253,"minLength
 ImageUpdate/v1alpha1.status.candidates[].chart.notCompared: {"maxLength":512,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].chart.repository: {"maxLength":2048,"type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].chart.step: {"maxLength":32,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].chart.version: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
@@ -973,6 +983,7 @@ ImageUpdate/v1alpha1.status.candidates[].removedHashes: {"maxLength":65536,"type
 ImageUpdate/v1alpha1.status.candidates[].removesAllFixable: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.candidates[].runningIn: {"maxLength":320,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].scanTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].source: {"maxLength":256,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].tag: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].unreadImages: {"maxItems":16,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.candidates[].unreadImages[]: {"maxLength":128,"type":"string"}
@@ -1050,7 +1061,9 @@ ImageUpdate/v1alpha1.status.proposal.addedSuppressed.top[].package: {"maxLength"
 ImageUpdate/v1alpha1.status.proposal.addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.proposal.additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.proposal.addsOnlyUnselected: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.proposal.adviceOnly: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.proposal.beyondScope: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.proposal.buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.proposal.buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.proposal.buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1073,6 +1086,7 @@ ImageUpdate/v1alpha1.status.proposal.chart.name: {"maxLength":253,"minLength":1,
 ImageUpdate/v1alpha1.status.proposal.chart.notCompared: {"maxLength":512,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.chart.repository: {"maxLength":2048,"type":"string"}
+ImageUpdate/v1alpha1.status.proposal.chart.step: {"maxLength":32,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.chart.version: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
@@ -1128,6 +1142,7 @@ ImageUpdate/v1alpha1.status.proposal.removedHashes: {"maxLength":65536,"type":"s
 ImageUpdate/v1alpha1.status.proposal.removesAllFixable: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.proposal.runningIn: {"maxLength":320,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.scanTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.proposal.source: {"maxLength":256,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.tag: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.unreadImages: {"maxItems":16,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.proposal.unreadImages[]: {"maxLength":128,"type":"string"}
@@ -1151,6 +1166,11 @@ ImageUpdate/v1alpha1.status.pullRequest.checks.failed: {"maxLength":256,"type":"
 ImageUpdate/v1alpha1.status.pullRequest.checks.watchEndTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.commentedCaveat: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.commit: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.declinedPullRequests: {"maxItems":32,"type":"array","x-kubernetes-list-type":"atomic"}
+ImageUpdate/v1alpha1.status.pullRequest.declinedPullRequests[]: {"required":["url","version"],"type":"object"}
+ImageUpdate/v1alpha1.status.pullRequest.declinedPullRequests[].reverted: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.pullRequest.declinedPullRequests[].url: {"maxLength":2048,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.declinedPullRequests[].version: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.declinedTags: {"maxItems":32,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.pullRequest.declinedTags[]: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.diff: {"maxLength":4096,"type":"string"}
@@ -1159,6 +1179,7 @@ ImageUpdate/v1alpha1.status.pullRequest.draft: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.draftsUnsupported: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.external: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.inputsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgedCommit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.judgments: {"maxItems":11,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.pullRequest.judgments[]: {"required":["objection","url"],"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.judgments[].cause: {"maxLength":400,"type":"string"}
@@ -1178,6 +1199,7 @@ ImageUpdate/v1alpha1.status.pullRequest.others: {"maxItems":10,"type":"array","x
 ImageUpdate/v1alpha1.status.pullRequest.others[]: {"required":["number"],"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].commentHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].commentedVersion: {"maxLength":289,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.others[].commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].contentHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].digest: {"maxLength":160,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].firstSeenTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1185,6 +1207,7 @@ ImageUpdate/v1alpha1.status.pullRequest.others[].harmful: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].number: {"format":"int64","minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].placeHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].scanHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.others[].singleUpdate: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].url: {"maxLength":2048,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.others[].version: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.placeHash: {"maxLength":64,"type":"string"}
@@ -1201,6 +1224,7 @@ ImageUpdate/v1alpha1.status.pullRequest.state: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.tag: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.textHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.url: {"maxLength":2048,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.verified: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.wait: {"required":["reason","startTime"],"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.reason: {"maxLength":64,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.resetTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1211,6 +1235,7 @@ ImageUpdate/v1alpha1.status.registryCheck.chartState: {"maxLength":64,"type":"st
 ImageUpdate/v1alpha1.status.registryCheck.companionsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.inputsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.kind: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.registryCheck.newestChartVersion: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.nextTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.partialList: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.registryCheck.releaseHash: {"maxLength":64,"type":"string"}
@@ -1268,7 +1293,9 @@ ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.top[].package: {"maxLength"
 ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.tradeOff.additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.addsOnlyUnselected: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.tradeOff.adviceOnly: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.tradeOff.beyondScope: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1291,6 +1318,7 @@ ImageUpdate/v1alpha1.status.tradeOff.chart.name: {"maxLength":253,"minLength":1,
 ImageUpdate/v1alpha1.status.tradeOff.chart.notCompared: {"maxLength":512,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.chart.repository: {"maxLength":2048,"type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.chart.step: {"maxLength":32,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.chart.version: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
@@ -1346,6 +1374,7 @@ ImageUpdate/v1alpha1.status.tradeOff.removedHashes: {"maxLength":65536,"type":"s
 ImageUpdate/v1alpha1.status.tradeOff.removesAllFixable: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.tradeOff.runningIn: {"maxLength":320,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.scanTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.source: {"maxLength":256,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.tag: {"maxLength":128,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.unreadImages: {"maxItems":16,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.tradeOff.unreadImages[]: {"maxLength":128,"type":"string"}
@@ -1434,6 +1463,8 @@ OperatingPolicy/v1alpha1.status.declinedVersions: {"maxItems":1000,"type":"array
 OperatingPolicy/v1alpha1.status.declinedVersions[]: {"required":["namespace","placeHash","version"],"type":"object"}
 OperatingPolicy/v1alpha1.status.declinedVersions[].namespace: {"maxLength":63,"minLength":1,"type":"string"}
 OperatingPolicy/v1alpha1.status.declinedVersions[].placeHash: {"maxLength":64,"minLength":1,"type":"string"}
+OperatingPolicy/v1alpha1.status.declinedVersions[].reverted: {"type":"boolean"}
+OperatingPolicy/v1alpha1.status.declinedVersions[].url: {"maxLength":256,"type":"string"}
 OperatingPolicy/v1alpha1.status.declinedVersions[].version: {"maxLength":128,"minLength":1,"type":"string"}
 OperatingPolicy/v1alpha1.status.exploitedVulnerabilities: {"maxItems":100,"type":"array","x-kubernetes-list-map-keys":["id"],"x-kubernetes-list-type":"map"}
 OperatingPolicy/v1alpha1.status.exploitedVulnerabilitiesIncomplete: {"type":"boolean"}
@@ -1760,6 +1791,7 @@ SignalPolicy/v1alpha1.status.sinks[].fixesStartTime: {"format":"date-time","patt
 SignalPolicy/v1alpha1.status.sinks[].greetingTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 SignalPolicy/v1alpha1.status.sinks[].lastDigest: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 SignalPolicy/v1alpha1.status.sinks[].lastDigestTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+SignalPolicy/v1alpha1.status.sinks[].linksStartTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 SignalPolicy/v1alpha1.status.sinks[].name: {"maxLength":63,"type":"string"}
 SignalPolicy/v1alpha1.status.sinks[].refusedRecipients: {"maxItems":20,"type":"array","x-kubernetes-list-type":"atomic"}
 SignalPolicy/v1alpha1.status.sinks[].refusedRecipients[]: {"required":["address","code"],"type":"object"}
@@ -1908,6 +1940,7 @@ VEXSource/v1alpha1.status.statements[].vulnerabilityIDs: {"maxItems":5000,"minIt
 VEXSource/v1alpha1.status.statements[].vulnerabilityIDs[]: {"maxLength":512,"type":"string"}
 candor_budget_remaining: {"labels":"unit","type":"gauge"}
 candor_candidate_scans_total: {"labels":"outcome","type":"counter"}
+candor_closed_findings_ratio: {"labels":"","type":"gauge"}
 candor_coverage_containers: {"labels":"","type":"gauge"}
 candor_coverage_covered_containers: {"labels":"","type":"gauge"}
 candor_coverage_suppressed_containers: {"labels":"","type":"gauge"}
