@@ -376,6 +376,6 @@ var _ = DescribeTable("The job merges all fixes, on current evidence and against
 	}
 	w.verifyProgress(ctx)
 
-	GinkgoWriter.Println(w.counts)
+	AddReportEntry("events", w.counts)
 	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
 }, Entry("with the seed 1", 1), Entry("with the seed 2", 2))
