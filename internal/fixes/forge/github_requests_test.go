@@ -32,7 +32,7 @@ func TestEachKindOfCredentialsIsCheckedOnGitHub(t *testing.T) {
 	s.AppKey = key
 	check := func(o forge.Options) error {
 		o.Provider, o.Host = forge.GitHub, s.URL
-		o.HTTP, o.Clock, o.Pauses = http.DefaultClient, clock.RealClock{}, &forge.Pauses{}
+		o.HTTP, o.Clock, o.Pauses = &http.Client{Transport: http.DefaultTransport}, clock.RealClock{}, &forge.Pauses{}
 		return forge.CheckCredentials(t.Context(), o)
 	}
 
