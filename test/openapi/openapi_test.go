@@ -98,6 +98,7 @@ func TestEachKindOfMismatchIsFound(t *testing.T) {
 		{"PUT", "/pulls/1/merge", `{"head_commit_id": "a"}`, 200, "{}", "'head_commit_id' not allowed"},
 		{"PUT", "/pulls/1/merge", "", 202, "{}", "status 202 is unknown"},
 		{"PUT", "/pulls/1/merge", "", 200, `{"merged": "yes"}`, "want boolean"},
+		{"GET", "/pulls/1", "", 200, `{"head": {"commit": "a"}}`, "'commit' not allowed"},
 		{"GET", "/commits/a/check-runs", "", 200, `{"check_runs": [{"workflow_id": 1}]}`, "'workflow_id' not allowed"},
 	} {
 		_, err := d.check(gitserver.Exchange{

@@ -101,9 +101,13 @@ func allowOmissions(schema object) {
 	if _, isList := schema["required"].([]any); isList {
 		delete(schema, "required")
 	}
-	if alternatives, isList := schema["oneOf"].([]any); isList {
-		schema["anyOf"] = alternatives
-		delete(schema, "oneOf")
+
+	// No object could match all parts of an "allOf", because each part forbids the fields of the others.
+	for _, keyword := range []string{"oneOf", "allOf"} {
+		if parts, isList := schema[keyword].([]any); isList {
+			schema["anyOf"] = parts
+			delete(schema, keyword)
+		}
 	}
 }
 

@@ -45,7 +45,7 @@ func (j *giteaJob) row(number int64) row {
 			return newReadyRow(pull.URL, pull.Head.SHA)
 		}
 	}
-	j.job.t.Fatalf("pull request %d does not exist", number)
+	j.t.Fatalf("pull request %d does not exist", number)
 	return nil
 }
 
