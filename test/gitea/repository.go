@@ -201,12 +201,6 @@ func (r *Repository) Head(branch string) (message, author string) {
 	return head.Commit.Message, head.Commit.Author.Name + " <" + head.Commit.Author.Email + ">"
 }
 
-// RequireCheck lets a pull request be merged into "main" only after the named check has passed.
-func (r *Repository) RequireCheck(name string) {
-	r.t.Helper()
-	r.send(http.MethodPost, "/branch_protections", map[string]any{"rule_name": "main", "enable_status_check": true, "status_check_contexts": []string{name}})
-}
-
 // SetCheck reports a state, such as "success", for the latest commit of a branch.
 func (r *Repository) SetCheck(branch, name, state string) {
 	r.t.Helper()
