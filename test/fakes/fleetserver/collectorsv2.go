@@ -33,13 +33,10 @@ type CollectorState struct {
 	ConfigError string
 }
 
-// SetCollectorState sets the state that a collector reports.
+// SetCollectorState sets the state that a collector reports if it has no running Alloy.
 func (s *Server) SetCollectorState(id string, state CollectorState) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	if s.states == nil {
-		s.states = map[string]CollectorState{}
-	}
 	s.states[id] = state
 }
 

@@ -18,6 +18,7 @@ import (
 func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	next := proto.CloneOf(pipeline)
 	if next.Enabled == nil {
 		next.Enabled = proto.Bool(true)
@@ -46,6 +47,7 @@ func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline
 func (s *Server) EditPipeline(idOrName string, edit func(*pipelinev1.Pipeline)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	existing := s.pipelines.find(idOrName)
 	if existing == nil {
 		panic("fleetserver: no pipeline has the ID or name " + idOrName)
@@ -61,6 +63,7 @@ func (s *Server) EditPipeline(idOrName string, edit func(*pipelinev1.Pipeline)) 
 func (s *Server) DeletePipeline(idOrName string) bool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	existing := s.pipelines.find(idOrName)
 	if existing != nil {
 		s.pipelines.remove(existing, s.now())
@@ -96,6 +99,7 @@ func (s *Server) Revisions() []*pipelinev1.PipelineRevision {
 func (s *Server) PutCollector(collector *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	s.putCollector(proto.CloneOf(collector))
 }
 
@@ -129,6 +133,7 @@ func (s *Server) putCollector(next *collectorv1.Collector) {
 func (s *Server) EditCollector(id string, edit func(*collectorv1.Collector)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	existing, found := s.collectors.get(id)
 	if !found {
 		panic("fleetserver: no collector has the ID " + id)

@@ -11,6 +11,8 @@
 //	… requests …
 //	server.Count("BulkUpdateCollectors") // 2
 //
+// A collector reports a fixed state, unless StartAlloy makes it poll and load its pipelines.
+//
 // Where the real API's behavior is undocumented, the fake is strict. It treats a pipeline without the "enabled" field as disabled. If a
 // bulk update tries to remove or replace a missing attribute, the entire update fails.
 package fleetserver
@@ -96,6 +98,7 @@ type Server struct {
 	pipelines  pipelines
 	collectors table[*collectorv1.Collector]
 	states     map[string]CollectorState
+	processes  map[string]*alloyProcess
 }
 
 // New starts a TLS server on the loopback interface. The server runs until Close is called.
@@ -103,6 +106,7 @@ func New(options Options) *Server {
 	s := &Server{
 		options: options, clock: options.Clock, username: options.Username, password: options.Password,
 		handler: http.NewServeMux(), errorWriter: connect.NewErrorWriter(), closed: make(chan struct{}), pipelines: newPipelines(),
+		states: map[string]CollectorState{}, processes: map[string]*alloyProcess{},
 	}
 	s.close = sync.OnceFunc(func() { close(s.closed) })
 	if s.clock == nil {
@@ -168,6 +172,10 @@ func (s *Server) SetScopes(scopes ...string) {
 
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.mutex.Lock()
+	s.runProcesses()
+	s.mutex.Unlock()
+
 	handler, pattern := s.handler.Handler(r)
 	call := &Call{Procedure: path.Base(r.URL.Path), Header: r.Header.Clone(), At: s.clock.Now()}
 	call.Header.Del("Authorization")
