@@ -408,7 +408,7 @@ func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline, d
 	if _, errs := validation.Pipeline(before, p, validation.Options{MaxPipelineBytes: s.MaxPipelineBytes}); len(errs) > 0 {
 		return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errs.ToAggregate()}
 	}
-	if err := pipelines.CheckContents(decision.Write, decision.Live); err != nil {
+	if err := pipelines.CheckWrite(decision.Write, decision.Live); err != nil {
 		return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: err}
 	}
 	return nil
@@ -537,8 +537,8 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 
 func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 	message := "The spec was applied to pipeline " + p.Status.ID + "."
-	if warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); warning != "" {
-		message += " Warning: spec.contents: " + warning + "."
+	if warning := pipelines.Warning(pipelines.Desired(p, p.Status.SyncedName)); warning != "" {
+		message += " Warning: " + warning + "."
 	}
 	return message
 }

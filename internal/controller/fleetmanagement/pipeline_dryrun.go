@@ -36,9 +36,9 @@ func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha
 	}
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionValidated)
 	isListed := !s.Inventory.Listed().IsZero() && !s.Collectors.Listed().IsZero()
-	switch warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); {
+	switch warning := pipelines.Warning(s.desiredPipeline(p)); {
 	case warning != "":
-		validated.Message = "spec.contents: " + warning
+		validated.Message = warning
 		return validated, nil
 	case last == nil, last.ObservedGeneration != p.Generation:
 		if err := s.Inventory.Ensure(ctx); err != nil {

@@ -4,6 +4,7 @@
 package alloy
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,20 +18,13 @@ import (
 // localBlocks lists the blocks that configure Alloy itself. Alloy rejects them in a module, and it loads remote configuration as a module.
 var localBlocks = []string{"http", "livedebugging", "logging", "remotecfg", "tracing"}
 
-// CheckModule returns a problem if contents has blocks that are valid only in a collector's local configuration, or defines a
-// component twice. It returns nil if contents cannot be parsed.
+// CheckModule returns a problem if contents has blocks that are valid only in a collector's local configuration, defines a component
+// twice, or refers to a component that it lacks. It returns nil if contents cannot be parsed.
 func CheckModule(contents string) *lint.Problem {
-	src := []byte(contents)
-	if scan(src).tooComplex != nil {
-		return nil
-	}
-	file, err := parser.ParseFile("", src)
-	if err != nil {
-		return nil
-	}
+	module := parseModule(contents)
 	var names []string
 	line := 0
-	for _, block := range findLocalBlocks(file.Body) {
+	for _, block := range findLocalBlocks(module) {
 		if slices.Contains(names, block.GetBlockName()) {
 			continue
 		}
@@ -39,20 +33,46 @@ func CheckModule(contents string) *lint.Problem {
 		}
 	}
 	if len(names) == 0 {
-		return findDuplicate(file.Body)
+		return cmp.Or(findDuplicate(module), findUndefined(module))
 	}
 	return &lint.Problem{Line: line, Message: fmt.Sprintf(
 		"Alloy rejects its entire remote configuration if a pipeline contains %s blocks: "+
 			"move them to the collector's local configuration", strings.Join(names, " or "))}
 }
 
+// parseModule returns nil if contents cannot be parsed.
+func parseModule(contents string) ast.Body {
+	src := []byte(contents)
+	if scan(src).tooComplex != nil {
+		return nil
+	}
+	file, err := parser.ParseFile("", src)
+	if err != nil {
+		return nil
+	}
+	return file.Body
+}
+
+func blocksOf(body ast.Body) []*ast.BlockStmt {
+	var blocks []*ast.BlockStmt
+	for _, statement := range body {
+		if block, isBlock := statement.(*ast.BlockStmt); isBlock {
+			blocks = append(blocks, block)
+		}
+	}
+	return blocks
+}
+
+// blockID returns the name by which references select a block, such as "loki.write.cloud".
+func blockID(block *ast.BlockStmt) string {
+	return strings.TrimSuffix(block.GetBlockName()+"."+block.Label, ".")
+}
+
 // findLocalBlocks also searches declare blocks, each of which is a module.
 func findLocalBlocks(body ast.Body) []*ast.BlockStmt {
 	var found []*ast.BlockStmt
-	for _, statement := range body {
-		block, isBlock := statement.(*ast.BlockStmt)
+	for _, block := range blocksOf(body) {
 		switch {
-		case !isBlock:
 		case block.GetBlockName() == "declare":
 			found = append(found, findLocalBlocks(block.Body)...)
 		case slices.Contains(localBlocks, block.GetBlockName()):
@@ -65,12 +85,8 @@ func findLocalBlocks(body ast.Body) []*ast.BlockStmt {
 // findDuplicate returns the first block that has the name and the label of an earlier one in the same module.
 func findDuplicate(body ast.Body) *lint.Problem {
 	lines := map[string]int{}
-	for _, statement := range body {
-		block, isBlock := statement.(*ast.BlockStmt)
-		if !isBlock {
-			continue
-		}
-		id, line := strings.TrimSuffix(block.GetBlockName()+"."+block.Label, "."), block.NamePos.Position().Line
+	for _, block := range blocksOf(body) {
+		id, line := blockID(block), block.NamePos.Position().Line
 		if first, exists := lines[id]; exists {
 			return &lint.Problem{Line: line, Message: fmt.Sprintf(
 				"Alloy rejects its entire remote configuration because %s is already defined on line %d: change one of the labels",

@@ -37,3 +37,70 @@ func TestAComponentThatAModuleDefinesTwiceIsReported(t *testing.T) {
 		g.Expect(CheckModule(echo+other)).To(BeNil(), other)
 	}
 }
+
+func TestAReferenceToAComponentThatTheModuleLacksIsReported(t *testing.T) {
+	const (
+		echo = "loki.echo \"out\" { }\n"
+		use  = "loki.relabel \"in\" { forward_to = [loki.echo.out.receiver] }\n"
+	)
+	for name, test := range map[string]struct {
+		contents string
+		line     int
+	}{
+		"no such component":         {use, 1},
+		"a longer label":            {"loki.echo \"output\" { }\n" + use, 2},
+		"a shorter label":           {"loki.echo \"o\" { }\n" + use, 2},
+		"a comment":                 {"// " + echo + use, 2},
+		"an argument of a function": {`local.file "a" { filename = string.trim_space(local.file.b.content) }`, 1},
+		"an indexed export":         {`local.file "a" { filename = remote.vault.b.data["path"].value }`, 1},
+		"a nested block":            {"loki.write \"a\" {\nendpoint {\nurl = local.file.url.content\n}\n}", 3},
+		"defined in a declare":      {"declare \"d\" {\n" + echo + "}\n" + use, 4},
+		"used in a declare":         {echo + "declare \"d\" {\n" + use + "}\nd \"one\" { }", 3},
+	} {
+		NewWithT(t).Expect(CheckModule(test.contents)).To(HaveField("Line", test.line), name)
+	}
+	NewWithT(t).Expect(CheckModule(use).String()).To(golden.Message(t))
+}
+
+func TestValidAndDoubtfulReferencesAreAccepted(t *testing.T) {
+	use := func(expression string) string { return "local.file \"user\" { filename = " + expression + " }\n" }
+	for name, contents := range map[string]string{
+		"a later component":       use("local.file.b.content") + `local.file "b" { }`,
+		"an injected argument":    use(`argument.attributes.value["region"]`),
+		"a constant":              use("constants.os"),
+		"the fields of a result":  use(`encoding.from_yaml("a").b.c.d`),
+		"a future function":       use(`encoding.hex.decode("00")`),
+		"a custom component":      "declare \"paths\" { }\npaths \"p\" { }\n" + use("paths.p.log"),
+		"an imported component":   "import.git \"shared\" { }\nshared.paths \"p\" { }\n" + use("shared.paths.p.log"),
+		"a variable of a foreach": "foreach \"f\" {\nvar = \"item\"\ntemplate {\n" + use("item.files.log") + "}\n}",
+		"an unused declare":       "declare \"spare\" {\n" + use("local.file.absent.content") + "}",
+	} {
+		NewWithT(t).Expect(Check(contents)).To(BeEmpty(), name)
+		NewWithT(t).Expect(CheckModule(contents)).To(BeNil(), name)
+	}
+}
+
+func TestANameThatHidesABlockIsReported(t *testing.T) {
+	const echo = "loki.echo \"a\" { }\n"
+	for _, test := range []struct {
+		name, contents string
+		isHiding       bool
+	}{
+		{"logging", echo, true},
+		{"export", echo, true},
+		{"loki", echo, true},
+		{"loki", "declare \"d\" {\n" + echo + "}", true},
+		{"loki", `prometheus.exporter.self "loki" { }`, false},
+		{"loki", "// " + echo, false},
+		{"lok", echo, false},
+		{"echo", echo, false},
+		{"team.loki", echo, false},
+		{"stage", "loki.process \"a\" {\nstage.docker { }\n}", false},
+		{"import", `import.file "a" { }`, false},
+		{"shared", "import.git \"shared\" { }\nshared.logs \"a\" { }", false},
+		{"logs", "declare \"logs\" { }\nlogs \"a\" { }", false},
+	} {
+		NewWithT(t).Expect(CheckName(test.name, test.contents) != nil).To(Equal(test.isHiding), "%s: %s", test.name, test.contents)
+	}
+	NewWithT(t).Expect(CheckName("loki", echo).String()).To(golden.Message(t))
+}

@@ -25,25 +25,52 @@ func ContentsWarning(configType fleetmanagementv1alpha1.ConfigType, contents str
 	return ""
 }
 
-// CheckContents returns an error if writing the desired pipeline would store or spread contents that make collectors reject their whole
-// configuration. The live pipeline is nil if there is none. A pipeline that already has such contents can still be adopted, narrowed and
-// disabled.
-func CheckContents(want fleetclient.Pipeline, live *fleetclient.Pipeline) error {
-	if live != nil && addsNothing(want, *live) {
-		return nil
+// NameWarning explains why collectors will reject a pipeline under its name. It returns an empty string if no reason is known.
+func NameWarning(p fleetclient.Pipeline) string {
+	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {
+		return ""
 	}
-	if warning := ContentsWarning(want.ConfigType, want.Contents); warning != "" {
+	if problem := alloy.CheckName(p.Name, p.Contents); problem != nil {
+		return problem.String()
+	}
+	return ""
+}
+
+// Warning returns the ContentsWarning or else the NameWarning, with the name of the field. It returns an empty string if there is neither.
+func Warning(p fleetclient.Pipeline) string {
+	if warning := ContentsWarning(p.ConfigType, p.Contents); warning != "" {
+		return "spec.contents: " + warning
+	}
+	if warning := NameWarning(p); warning != "" {
+		return "spec.name: " + warning
+	}
+	return ""
+}
+
+// CheckWrite returns an error if writing the desired pipeline would store or spread contents or a name that make collectors reject their
+// whole configuration. The live pipeline is nil if there is none. A pipeline that already has such contents can still be adopted, narrowed
+// and disabled. One that already has such a name can also be edited.
+func CheckWrite(want fleetclient.Pipeline, live *fleetclient.Pipeline) error {
+	isContained := live != nil && !reachesFurther(want, *live)
+
+	keepsContents := isContained && !slices.Contains(Diff(want, *live), fieldContents)
+	if warning := ContentsWarning(want.ConfigType, want.Contents); warning != "" && !keepsContents {
 		return fmt.Errorf("spec.contents is not sent to Fleet Management: %s", warning)
+	}
+
+	keepsName := isContained && live.Name == want.Name && NameWarning(*live) != ""
+	if warning := NameWarning(want); warning != "" && !keepsName {
+		return fmt.Errorf("the pipeline is not sent to Fleet Management: spec.name: %s", warning)
 	}
 	return nil
 }
 
-// addsNothing reports whether the desired pipeline has the live contents, and reaches no further collector.
-func addsNothing(want, live fleetclient.Pipeline) bool {
-	if slices.Contains(Diff(want, live), fieldContents) {
+// reachesFurther reports whether the desired pipeline can reach a collector that the live pipeline does not reach.
+func reachesFurther(want, live fleetclient.Pipeline) bool {
+	if !want.Enabled {
 		return false
 	}
 	kept := matcher.CanonicalSet(want.Matchers)
 	isWidened := slices.ContainsFunc(matcher.CanonicalSet(live.Matchers), func(m string) bool { return !slices.Contains(kept, m) })
-	return !want.Enabled || live.Enabled && !isWidened
+	return !live.Enabled || isWidened
 }

@@ -33,11 +33,33 @@ func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
 		"changed contents that are disabled": {pipeline(local, false), pipeline(valid, true), false},
 		"a fix":                              {pipeline(valid, true), pipeline(local, true), true},
 	} {
-		err := CheckContents(*test.want, test.live)
+		err := CheckWrite(*test.want, test.live)
 		NewWithT(t).Expect(err == nil).To(Equal(test.isSent), "%s: %v", name, err)
 	}
 }
 
 func TestTheRulesForAlloyDoNotApplyToOpenTelemetry(t *testing.T) {
 	NewWithT(t).Expect(ContentsWarning(fleetmanagementv1alpha1.ConfigTypeOTel, "logging { }")).To(BeEmpty())
+}
+
+func TestANameThatHidesABlockIsNotSent(t *testing.T) {
+	pipeline := func(name, contents string, matchers ...string) *fleetclient.Pipeline {
+		return &fleetclient.Pipeline{Name: name, Contents: contents, Enabled: true, ConfigType: "Alloy", Matchers: matchers}
+	}
+	const loki, other = "loki.echo \"a\" { }\n", "local.file \"a\" { }\n"
+	for name, test := range map[string]struct {
+		want, live *fleetclient.Pipeline
+		isSent     bool
+	}{
+		"a new pipeline":                     {pipeline("loki", loki), nil, false},
+		"a rename":                           {pipeline("loki", loki), pipeline("logs", loki), false},
+		"the first hidden component":         {pipeline("loki", loki), pipeline("loki", other), false},
+		"more collectors":                    {pipeline("loki", loki), pipeline("loki", loki, "a=b"), false},
+		"an edit of an existing pipeline":    {pipeline("loki", loki+other), pipeline("loki", loki), true},
+		"a fix":                              {pipeline("logs", loki), pipeline("loki", loki), true},
+		"the OpenTelemetry Collector's name": {&fleetclient.Pipeline{Name: "logging", ConfigType: fleetmanagementv1alpha1.ConfigTypeOTel}, nil, true},
+	} {
+		err := CheckWrite(*test.want, test.live)
+		NewWithT(t).Expect(err == nil).To(Equal(test.isSent), "%s: %v", name, err)
+	}
 }

@@ -52,7 +52,7 @@ func (in Input) follow(d Decision, want, named fleetclient.Pipeline) Decision {
 		return d
 	}
 	elsewhere.MismatchTime = in.mismatchTime()
-	if err := CheckContents(want, &named); err != nil { // the other cluster will not send these contents either
+	if err := CheckWrite(want, &named); err != nil { // the other cluster will not send these contents either
 		d.Action, d.Reason, d.Message, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonValidationError, err.Error(), in.CheckInterval
 		return d
 	}

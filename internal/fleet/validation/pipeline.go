@@ -66,6 +66,12 @@ func pipelineRules(o Options) []rule[pipeline] {
 				warnAboutName(cur, o.NameScope, f)
 			},
 		},
+		{
+			inputs: func(p pipeline) any {
+				return []any{pipelines.EffectiveName(p, o.NameScope, ""), p.Spec.Contents, p.Spec.ConfigType, pipelines.IsMirror(p)}
+			},
+			check: func(_, cur pipeline, f *feedback) { warnAboutHiddenBlock(cur, o.NameScope, f) },
+		},
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationImportMode, pipelines.ImportModes...),
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationDryRun, pipelines.Switches...),
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationSkipRemoteDelete, pipelines.Switches...),
@@ -98,6 +104,16 @@ func warnAboutName(p pipeline, defaultScope string, f *feedback) {
 }
 
 var doubtfulName = regexp.MustCompile(`[-.]|^\d`)
+
+func warnAboutHiddenBlock(p pipeline, defaultScope string, f *feedback) {
+	if pipelines.IsMirror(p) || len(f.errs) > 0 {
+		return
+	}
+	want := pipelines.Desired(p, pipelines.EffectiveName(p, defaultScope, ""))
+	if warning := pipelines.NameWarning(want); warning != "" {
+		f.warn(spec.Child("name"), warning)
+	}
+}
 
 func checkContents(p pipeline, maxBytes int, f *feedback) {
 	path, contents := spec.Child("contents"), p.Spec.Contents

@@ -354,3 +354,11 @@ func TestALoggingBlockCausesAWarning(t *testing.T) {
 	NewWithT(t).Expect(errs).To(BeEmpty())
 	expectMessages(t, "warnings", warnings, "spec.contents: line 1")
 }
+
+func TestANameThatHidesABlockCausesAWarning(t *testing.T) {
+	before, after := newPipeline(withContents(`local.file "a" { }`)), newPipeline(withContents(`loki.echo "a" { }`))
+	before.Spec.Name, after.Spec.Name = "loki", "loki"
+	warnings, errs := Pipeline(before, after, options)
+	NewWithT(t).Expect(errs).To(BeEmpty())
+	expectMessages(t, "warnings", warnings, "spec.name: Alloy rejects")
+}
