@@ -32,7 +32,7 @@ AttributeConflict: Warning, Collector
 Applied: none
 Applying: none
 CollectorsFailed: Warning, Pipeline, RemoteAttributePolicy or ExternalAttributeSync
-ErrorsUnattributed: none
+ErrorsUnattributed: Warning, Pipeline
 StateNotReported: none
 RemoteModified: Warning, Pipeline
 RemoteDeleted: Warning, Pipeline

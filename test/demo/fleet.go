@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
@@ -21,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
@@ -44,7 +46,17 @@ func startFleet(c clock.PassiveClock) *fleetserver.Server {
 			Id: id, CollectorType: collectorv1.CollectorType_COLLECTOR_TYPE_ALLOY, LocalAttributes: map[string]string{"collector.os": "linux", "hostname": id},
 		}
 	})
+	for _, collector := range server.Collectors() {
+		server.StartAlloy(collector.GetId(), fleetserver.Alloy{PollInterval: 10 * time.Second, Load: rejectTypo})
+	}
 	return server
+}
+
+func rejectTypo(contents []string) error {
+	if strings.Contains(strings.Join(contents, "\n"), typo) {
+		return fmt.Errorf("6:1: cannot find the definition of component name %q", typo)
+	}
+	return nil
 }
 
 // showRings creates one Pipeline for the canaries and one for the other collectors.
@@ -98,7 +110,6 @@ func (d *demo) showRejection(ctx context.Context) error {
 	if err := d.editCanary(ctx, component, typo); err != nil {
 		return err
 	}
-	d.setCanaryState(fleetserver.CollectorState{Config: "FAILED", ConfigError: fmt.Sprintf("6:1: cannot find the definition of component name %q", typo)})
 	if err := d.printCondition(ctx, d.canary, fleetmanagementv1alpha1.ConditionApplied, fleetmanagementv1alpha1.ReasonCollectorsFailed); err != nil {
 		return err
 	}
@@ -116,7 +127,6 @@ func (d *demo) showRollback(ctx context.Context) error {
 	if err := d.editCanary(ctx, typo, component); err != nil {
 		return err
 	}
-	d.setCanaryState(fleetserver.CollectorState{})
 	if err := d.printCondition(ctx, d.canary, fleetmanagementv1alpha1.ConditionApplied, fleetmanagementv1alpha1.ReasonApplied); err != nil {
 		return err
 	}
@@ -133,7 +143,8 @@ func (d *demo) showDrift(ctx context.Context) error {
 	})
 }
 
-// editCanary replaces text in the canaries' Pipeline, and waits until Fleet Management has the change.
+// editCanary replaces text in the canaries' Pipeline, waits until Fleet Management has the change, and skips the time in
+// which Candor ignores the collectors' reports.
 func (d *demo) editCanary(ctx context.Context, before, after string) error {
 	original := d.canary.DeepCopy()
 	d.canary.Spec.Contents = strings.Replace(original.Spec.Contents, before, after, 1)
@@ -141,15 +152,10 @@ func (d *demo) editCanary(ctx context.Context, before, after string) error {
 	if err := d.cluster.Client.Patch(ctx, d.canary, client.MergeFrom(original)); err != nil {
 		return err
 	}
+	defer d.clock.skip(fleetclient.ReportDelay)
 	return d.waitFor(ctx, "the pipeline to change", func(context.Context) (bool, error) {
 		return strings.Contains(d.fleet.Pipeline(d.canary.Spec.Name).GetContents(), after), nil
 	})
-}
-
-func (d *demo) setCanaryState(state fleetserver.CollectorState) {
-	for _, id := range canaries {
-		d.fleet.SetCollectorState(id, state)
-	}
 }
 
 // waitUntilRunning waits until a Pipeline has exactly the given number of collectors, and all of them run it.

@@ -106,8 +106,8 @@ const (
 const (
 	// ReasonApplied means that the collectors that receive the pipeline are running it.
 	ReasonApplied = "Applied"
-	// ReasonApplying means that some collectors have not loaded the pipeline or received the attributes yet. By default, collectors poll
-	// for a new configuration every minute.
+	// ReasonApplying means that some collectors have not loaded the pipeline or received the attributes yet. A collector's report about
+	// a pipeline counts from 2 minutes after a change.
 	ReasonApplying = "Applying"
 	// ReasonCollectorsFailed means that one or more collectors are rejecting the pipeline, or that Candor cannot set their attributes. See
 	// the message for details.

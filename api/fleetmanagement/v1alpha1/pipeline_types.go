@@ -224,7 +224,8 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Applied *int32 `json:"applied,omitempty"`
 
-	// applying is the number of matched collectors that have not loaded their current configuration yet.
+	// applying is the number of matched collectors that have not confirmed their current configuration yet. A collector's report
+	// counts from 2 minutes after a change.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Applying *int32 `json:"applying,omitempty"`
@@ -259,7 +260,8 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Lost int32 `json:"lost,omitempty"`
 
-	// errors lists up to three errors that Candor attributes to this pipeline, most frequent first.
+	// errors lists up to three errors that Candor attributes to this pipeline, most frequent first. An error remains after a failed poll
+	// and after its collector stops.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -288,6 +290,12 @@ type PipelineError struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	ExampleCollectorID string `json:"exampleCollectorID"`
+
+	// suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
+	// this pipeline is one of several suspects.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Suspects int32 `json:"suspects,omitempty"`
 }
 
 // PipelineStatus is the state of the pipeline in Fleet Management.

@@ -300,6 +300,17 @@ spec:
         description: "{{ $value }} ExternalAttributeSyncs have been failing for an hour. Collectors keep their attributes, which may be outdated."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetSourceFailing.md
 
+    # A collector that rejects one pipeline loads no change to any of its pipelines.
+    - alert: CandorFleetConfigurationRejected
+      expr: max by (namespace) (fleet_pipelines_rejected{job="candor"}) > 0
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: Collectors reject their configuration.
+        description: "The collectors of {{ $value }} Pipelines have been rejecting their configuration for 10 minutes."
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetConfigurationRejected.md
+
     # The Contended reason clears every 15 minutes, when Candor retries the correction, so the expression looks back 30 minutes.
     - alert: CandorFleetContended
       expr: max by (namespace) (max_over_time(fleet_resources{job="candor", kind="Pipeline", ready="False", reason="Contended"}[30m])) > 0

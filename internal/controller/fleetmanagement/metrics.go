@@ -22,6 +22,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/inventory"
+	"github.com/candor-dev/candor/internal/fleet/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -152,6 +153,12 @@ func (m *Metrics) CountPipelines(mgr manager.Manager, i *inventory.Inventory[fle
 	m.scrape.add(kindMetrics{
 		kind: "Pipeline", list: &fleetmanagementv1alpha1.PipelineList{}, reader: mgr.GetCache(), elected: mgr.Elected(),
 		stackKind: stackPipelines, stackCount: countInventory(i),
+		sums: []sum{{m.scrape.rejected, func(o lifecycle.Object) float64 {
+			if rollout.HasErrors(o.(*fleetmanagementv1alpha1.Pipeline).Status.Collectors) {
+				return 1
+			}
+			return 0
+		}, nil}},
 	})
 }
 
@@ -280,6 +287,8 @@ type sum struct {
 // scrapeCollector counts the cached objects on every scrape. This keeps the metrics accurate even immediately after a restart.
 type scrapeCollector struct {
 	resources, blocked, stack *prometheus.Desc
+	// rejected is a metric for Pipelines.
+	rejected *prometheus.Desc
 	// records, ownedKeys and stalled are metrics for ExternalAttributeSyncs.
 	records, ownedKeys, stalled *prometheus.Desc
 	// discovered is a metric for discoveries.
@@ -300,6 +309,8 @@ func newScrapeCollector() *scrapeCollector {
 			"Number of resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by kind and reason.", []string{"kind", "reason"}, nil),
 		stack: prometheus.NewDesc("fleet_stack_objects",
 			"Number of collectors or pipelines in the Fleet Management stack, by kind.", []string{"kind"}, nil),
+		rejected: prometheus.NewDesc("fleet_pipelines_rejected",
+			"Number of Pipelines with a collector that rejects its configuration, whether or not Candor can attribute the error.", nil, nil),
 		records: prometheus.NewDesc("fleet_external_sync_records",
 			"Number of records returned by the last successful fetch, summed over all ExternalAttributeSyncs.", nil, nil),
 		ownedKeys: prometheus.NewDesc("fleet_external_sync_owned_keys",
@@ -323,6 +334,7 @@ func (c *scrapeCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- c.resources
 	ch <- c.blocked
 	ch <- c.stack
+	ch <- c.rejected
 	ch <- c.records
 	ch <- c.ownedKeys
 	ch <- c.stalled

@@ -161,9 +161,15 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 	hasTenants := s.Tenancy.mayHaveTenants(ctx, p.Namespace)
 	if hasTenants {
 		// The stored errors can be older than the TenantPolicy, and they are not replaced while the sync fails.
-		rollout.HideUnattributed(p.Status.Collectors, meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied))
+		rollout.HideForeignErrors(p.Status.Collectors, meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied))
 	}
+
+	hash, updated := p.Status.SyncedHash, p.Status.UpdatedAt
 	result, err := s.syncPipeline(ctx, p)
+	if hash != p.Status.SyncedHash || !updated.Equal(p.Status.UpdatedAt) {
+		s.forgetErrors(p)
+	}
+
 	if err == nil && cmp.Or(result.Status, metav1.ConditionTrue) == metav1.ConditionTrue {
 		s.updateApplied(p, hasTenants)
 	}
@@ -440,42 +446,6 @@ func (s *PipelineSyncer) recordWrite(p *fleetmanagementv1alpha1.Pipeline, decisi
 	s.Metrics.recordDrift(driftCorrected, decision.Drifted)
 	if decision.Reason == fleetmanagementv1alpha1.EventRenamed {
 		s.Metrics.renames.Inc()
-	}
-}
-
-// updateApplied updates status.collectors and the Applied condition from the most recent list of collectors. Small changes in the counts
-// are ignored because some collectors are always restarting.
-func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasTenants bool) {
-	listed := s.Collectors.Listed()
-	if listed.IsZero() {
-		return
-	}
-	id := p.Status.ID
-	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
-		id = elsewhere.ID
-	}
-	live, exists := s.Inventory.Get(id)
-	var counts *fleetmanagementv1alpha1.PipelineCollectors
-	if exists {
-		counts = rollout.Count(live, s.Collectors.All, listed, s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All))
-	}
-	if counts == nil {
-		p.Status.Collectors = nil
-		lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionApplied)
-		return
-	}
-	if hasTenants {
-		rollout.HideUnattributed(counts, nil)
-	}
-	applied, last := rollout.Condition(counts), meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied)
-	if last != nil && last.Reason == applied.Reason && last.ObservedGeneration == p.Generation && !rollout.Differ(p.Status.Collectors, counts) {
-		return
-	}
-	p.Status.Collectors = counts
-	if lifecycle.SetCondition(p, s.Clock.Now(), applied) && applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed {
-		// Keep the errors out of the event. They may contain secrets from spec.contents, and users who cannot read Pipelines can often read
-		// events.
-		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, applied.Reason, "One or more collectors rejected the pipeline. See status.collectors.errors.")
 	}
 }
 

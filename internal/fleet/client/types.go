@@ -53,8 +53,17 @@ type CollectorState struct {
 	Config string
 	// ConfigError is the collector's error message, truncated to 512 bytes. It is set if Config is "FAILED".
 	ConfigError string
-	// Unpolled is set if the collector was changed after LastSeen, so that Config can refer to other pipelines. Only the cache sets it.
-	Unpolled *CollectorChange
+	// RecentChange is the last change to the collector, unless the state covers it. Only the cache sets it.
+	RecentChange *CollectorChange
+}
+
+// ReportDelay is the time after a change from which a collector's state is about that change. By default, Alloy polls once a minute. The
+// poll that fetches a change still reports the previous state, and loading the change takes further time.
+const ReportDelay = 2 * time.Minute
+
+// Covers reports whether the state is recent enough to include the result of a change at the given time.
+func (s CollectorState) Covers(changed time.Time) bool {
+	return s.LastSeen.Sub(changed) >= ReportDelay
 }
 
 // CollectorChange is a change that can affect which pipelines a collector receives.

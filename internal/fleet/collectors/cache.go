@@ -107,7 +107,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 		known, _ := c.Get(collector.ID)
 		collector.LocalAttributes = compact(collector.LocalAttributes, known.LocalAttributes, keys)
 		collector.RemoteAttributes = compact(collector.RemoteAttributes, known.RemoteAttributes, keys)
-		collector.State.Unpolled = findUnpolled(&known, &collector, collector.UpdatedAt)
+		collector.State.RecentChange = findRecentChange(&known, &collector, collector.UpdatedAt)
 		next[collector.ID] = &collector
 	})
 	c.failure = nil
@@ -214,7 +214,7 @@ func (c *Cache) updateEntry(id string, change func(*client.Collector) *client.Co
 	}
 	if changed := change(c.byID[id]); changed != nil {
 		if known := c.byID[id]; known != nil {
-			changed.State.Unpolled = findUnpolled(known, changed, c.Clock.Now())
+			changed.State.RecentChange = findRecentChange(known, changed, c.Clock.Now())
 		}
 		c.byID[id] = changed
 	} else {

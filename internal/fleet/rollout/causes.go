@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"sync"
@@ -14,22 +15,48 @@ import (
 	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
-// Causes records which pipeline causes each collector's error. It is keyed by collector ID and must not be modified.
-type Causes map[string]cause
+// Causes records what earlier lists have shown about the errors of collectors. It must not be modified.
+type Causes struct {
+	// byCollector has the last rejection of each collector that has not run its configuration since.
+	byCollector map[string]cause
+	// failingSince has the heartbeat since which each collector has reported only failed polls.
+	failingSince map[string]time.Time
+}
 
 type cause struct {
-	// message is the error without its position, which shifts whenever an earlier part of the collector's configuration changes.
-	message string
-	// pipelineID is empty if the cause is unknown.
-	pipelineID string
-	// proposedID replaces pipelineID if the collector still reports the error failureDelay after proposedAt.
+	// reported is the error. message omits its position, which shifts whenever an earlier part of the collector's configuration changes.
+	reported, message string
+	// since is the first heartbeat with the error.
+	since time.Time
+	// suspectIDs is empty if the cause is unknown. It has several pipelines if they all changed just before the error.
+	suspectIDs []string
+	// proposedID replaces suspectIDs if the collector still reports the error fleetclient.ReportDelay after proposedAt.
 	proposedID string
 	proposedAt time.Time
 }
 
-func (causes Causes) isCausedBy(c *fleetclient.Collector, pipelineID string) bool {
-	known := causes[c.ID]
-	return known.pipelineID == pipelineID && known.message == errortext.WithoutPositions(c.State.ConfigError)
+// suspectsOf returns the IDs of the pipelines to which c's error is attributed.
+func (causes Causes) suspectsOf(c *fleetclient.Collector) []string {
+	if known := causes.byCollector[c.ID]; known.message == errortext.WithoutPositions(c.State.ConfigError) {
+		return known.suspectIDs
+	}
+	return nil
+}
+
+// errorSince returns c's error. If a failed poll has replaced an error that began after the given change, it returns that error, which
+// Alloy never repeats.
+func (causes Causes) errorSince(c *fleetclient.Collector, changed time.Time) string {
+	known, hasFailed := causes.byCollector[c.ID]
+	if hasFailed && !known.since.Before(changed) && hasFailedPoll(c) {
+		return known.reported
+	}
+	return c.State.ConfigError
+}
+
+// isStuck reports whether c has kept the error of a failed poll while it continued to poll. Alloy does that if it rejects its configuration.
+func (causes Causes) isStuck(c *fleetclient.Collector) bool {
+	since, isFailing := causes.failingSince[c.ID]
+	return isFailing && c.State.LastSeen.Sub(since) >= silence
 }
 
 // Tracker attributes the errors of collectors to pipelines. A collector reports one error for all of its pipelines, and Alloy's errors
@@ -54,52 +81,67 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 			enabled = append(enabled, &suspect{Pipeline: p, matchers: matchers})
 		}
 	}
-	causes := Causes{}
+	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}}
 	for c := range collectors {
-		last, hadFailed := t.causes[c.ID]
+		last, hadFailed := t.causes.byCollector[c.ID]
 		switch {
 		case hasRejected(&c):
 			received := filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) })
 			if len(received) > 0 || hadFailed { // otherwise, the cause is a pipeline that another cluster has created since the last list
-				causes[c.ID] = t.findCause(&c, received)
+				causes.byCollector[c.ID] = t.findCause(&c, received)
 			}
-		case hadFailed && c.State.Config == fleetclient.ConfigFailed: // a failed request hides the error for a while
-			causes[c.ID] = last
+		case hadFailed && c.State.Config != fleetclient.ConfigApplied:
+			causes.byCollector[c.ID] = last
+		case t.listed.IsZero() && hasFailedPoll(&c): // the failed poll can have replaced an error that is older than this process
+			causes.byCollector[c.ID] = cause{}
+		}
+		if hasFailedPoll(&c) {
+			causes.failingSince[c.ID] = cmp.Or(t.causes.failingSince[c.ID], c.State.LastSeen)
 		}
 	}
 	t.listed, t.causes = listed, causes
 	return causes
 }
 
-// findCause attributes c's error to one of the pipelines that c receives.
+// findCause attributes c's error to the pipelines that c receives.
 func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect) cause {
 	message := errortext.WithoutPositions(c.State.ConfigError)
 	suspects := narrowByMessage(received, message)
-	last, hadFailed := t.causes[c.ID]
-	if !hadFailed || last.message != message {
-		// A recent change is evidence only if the collector worked before it. Otherwise, a fix may have uncovered another pipeline's error.
-		if len(suspects) > 1 && !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed) {
-			suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(t.listed.Add(-failureDelay)) })
-		}
-		return cause{message: message, pipelineID: onlyID(suspects)}
+	last, hadFailed := t.causes.byCollector[c.ID]
+	if hadFailed && last.message == message {
+		last.reported = c.State.ConfigError
+		return reconsider(last, suspects, c.State.LastSeen)
 	}
-	// An error outlives the fix or deletion of its pipeline until the collector polls again. Until then, do not blame another pipeline.
-	switch id := onlyID(suspects); {
-	case id == "" || id == last.pipelineID:
-		last.proposedID = ""
-	case id != last.proposedID:
-		last.proposedID, last.proposedAt = id, c.State.LastSeen
-	case c.State.LastSeen.Sub(last.proposedAt) >= failureDelay:
-		return cause{message: message, pipelineID: id}
+
+	// A recent change is evidence only if the collector worked before it. Otherwise, a fix may have uncovered another pipeline's error.
+	hadWorked := !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed)
+	switch {
+	case len(suspects) == 1:
+	case hadWorked:
+		suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(t.listed.Add(-fleetclient.ReportDelay)) })
+	default:
+		suspects = nil
 	}
-	return last
+
+	found := cause{reported: c.State.ConfigError, message: message, since: c.State.LastSeen}
+	for _, s := range suspects {
+		found.suspectIDs = append(found.suspectIDs, s.ID)
+	}
+	return found
 }
 
-func onlyID(suspects []*suspect) string {
-	if len(suspects) != 1 {
-		return ""
+// reconsider moves a known error to the only remaining suspect. An error outlives the fix or deletion of its pipeline until the collector
+// polls again, so the move takes some time.
+func reconsider(known cause, suspects []*suspect, heartbeat time.Time) cause {
+	switch {
+	case len(suspects) != 1, slices.Equal(known.suspectIDs, []string{suspects[0].ID}):
+		known.proposedID = ""
+	case suspects[0].ID != known.proposedID:
+		known.proposedID, known.proposedAt = suspects[0].ID, heartbeat
+	case heartbeat.Sub(known.proposedAt) >= fleetclient.ReportDelay:
+		known.suspectIDs, known.proposedID = []string{known.proposedID}, ""
 	}
-	return suspects[0].ID
+	return known
 }
 
 func filter(all []*suspect, keep func(*suspect) bool) []*suspect {

@@ -41,7 +41,7 @@ func observe(tracker *Tracker, after time.Duration, message string, pipelines ..
 	collectors := slices.Values([]fleetclient.Collector{collector})
 	causes := tracker.Causes(changedAt.Add(after), slices.Values(pipelines), collectors)
 	for _, p := range pipelines {
-		if counts := Count(p, collectors, changedAt.Add(after), causes); counts != nil && len(counts.Errors) > 0 {
+		if counts := Count(p, collectors, changedAt.Add(after), causes, nil); counts != nil && len(counts.Errors) > 0 {
 			blamed = append(blamed, p.ID)
 		}
 	}
@@ -136,5 +136,26 @@ func TestAnErrorThatIsListedBeforeItsPipelineIsAttributedAtOnce(t *testing.T) {
 	collectors := slices.Values([]fleetclient.Collector{failing})
 	tracker.Causes(changedAt, slices.Values([]fleetclient.Pipeline{}), collectors)
 	causes := tracker.Causes(changedAt.Add(time.Second), slices.Values([]fleetclient.Pipeline{newPipeline()}), collectors)
-	NewWithT(t).Expect(causes.isCausedBy(&failing, "1")).To(BeTrue())
+	NewWithT(t).Expect(causes.suspectsOf(&failing)).To(ConsistOf("1"))
+}
+
+func TestAnErrorIsAttributedToAllPipelinesThatChangedJustBeforeIt(t *testing.T) {
+	g, tracker := NewWithT(t), new(Tracker)
+	a, b, unchanged := newSuspect("a", validFile), newSuspect("b", validFile), newSuspect("unchanged", validFile)
+	g.Expect(observe(tracker, 60*time.Minute, "", a, b, unchanged)).To(BeEmpty())
+
+	a.Contents, b.Contents = `local.fiel "a" { }`, `local.fiel "b" { }`
+	a, b = editedAfter(a, 61*time.Minute), editedAfter(b, 61*time.Minute)
+	g.Expect(observe(tracker, 64*time.Minute, unknownComponent, a, b, unchanged)).To(ConsistOf("a", "b"))
+
+	a = editedAfter(newSuspect("a", validFile), 65*time.Minute)
+	g.Expect(observe(tracker, 66*time.Minute, unknownComponent, a, b, unchanged)).To(ConsistOf("b"))
+	g.Expect(observe(tracker, 68*time.Minute, unknownComponent, a, b, unchanged)).To(ConsistOf("b"), "the fix clears its pipeline")
+}
+
+func TestAChangeIsNoEvidenceIfTheCollectorWasFailingWhenCandorStarted(t *testing.T) {
+	g, tracker := NewWithT(t), new(Tracker)
+	a, b := newSuspect("a", validFile), newSuspect("b", validFile)
+	g.Expect(observe(tracker, 60*time.Minute, failedPoll, a, b)).To(BeEmpty())
+	g.Expect(observe(tracker, 64*time.Minute, vagueError, a, editedAfter(b, 61*time.Minute))).To(BeEmpty())
 }

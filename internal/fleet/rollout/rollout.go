@@ -4,17 +4,15 @@
 // Package rollout counts the collectors that run a pipeline and gathers errors from collectors that reject the pipeline.
 //
 // A collector reports one state for all of its pipelines, without a timestamp. If an error counted against all of them, one invalid
-// pipeline would make the others appear to fail.
+// pipeline would make the others appear to fail. The state can also be older than a change, a failed poll replaces the error, and a
+// restart of Candor loses the attribution. A report therefore counts only some time after a change, and an error stays in the Pipeline's
+// status until a report disproves it.
 package rollout
 
 import (
-	"cmp"
 	"fmt"
-	"iter"
-	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -22,98 +20,26 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
-	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 const (
-	// failureDelay is how long to ignore failures after a pipeline changes. Early failures may still refer to the previous configuration
-	// because a collector reports a result only when it next polls. By default, Alloy polls once a minute.
-	failureDelay = 2 * time.Minute
 	// toleranceDivisor sets the tolerance for Condition and Differ to 1% of the collectors. The tolerance is needed because a few
 	// collectors in a large fleet are restarting at any given time.
 	toleranceDivisor = 100
 	// lossDivisor lets 10% of the collectors stop after a change, as they do when nodes are removed.
 	lossDivisor = 10
-	maxErrors   = 3
 )
-
-// Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
-// pipeline is disabled or its matchers are invalid. listed is the time when the collectors were listed.
-func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector], listed time.Time, causes Causes,
-) *fleetmanagementv1alpha1.PipelineCollectors {
-	matchers, err := matcher.ParseAll(pipeline.Matchers)
-	if err != nil || !pipeline.Enabled {
-		return nil
-	}
-	var matched, applied, applying, failed, unattributed, unhealthy, unheard int32
-	var stopped, started int32 // since the pipeline changed
-	own, others := errorCounts{}, errorCounts{}
-	for c := range collectors {
-		if !receives(&c, pipeline.ConfigType, matchers) {
-			continue
-		}
-		matched++
-		switch state := stateOf(&c, matchers, pipeline.UpdatedAt, listed); {
-		case state == running:
-			applied++
-			if c.CreatedAt.After(pipeline.UpdatedAt) {
-				started++
-			}
-			if c.State.Health == "error" {
-				unhealthy++
-			}
-		case state == rejecting && causes.isCausedBy(&c, pipeline.ID):
-			failed++
-			own.add(&c)
-		case state == rejecting:
-			unattributed++
-			others.add(&c)
-		case state == silent:
-			unheard++
-			if !c.State.LastSeen.Before(pipeline.UpdatedAt) {
-				stopped++
-			}
-		case state == loading:
-			applying++
-		}
-	}
-	counts := &fleetmanagementv1alpha1.PipelineCollectors{
-		Matched: matched, Silent: unheard, Lost: max(stopped-started, 0),
-		Errors: own.mostFrequent(), UnattributedErrors: others.mostFrequent(),
-	}
-	if applied+applying+failed+unattributed > 0 {
-		counts.Applied, counts.Applying, counts.Failed, counts.Unattributed = &applied, &applying, &failed, &unattributed
-		counts.Unhealthy = &unhealthy
-	}
-	return counts
-}
-
-// errorCounts groups the errors of collectors by their message without positions.
-type errorCounts map[string]fleetmanagementv1alpha1.PipelineError
-
-func (e errorCounts) add(c *fleetclient.Collector) {
-	key := errortext.WithoutPositions(c.State.ConfigError)
-	group := e[key]
-	if group.Collectors == 0 || c.ID < group.ExampleCollectorID {
-		group.Message, group.ExampleCollectorID = c.State.ConfigError, c.ID
-	}
-	group.Collectors++
-	e[key] = group
-}
-
-func (e errorCounts) mostFrequent() []fleetmanagementv1alpha1.PipelineError {
-	all := slices.SortedFunc(maps.Values(e), func(a, b fleetmanagementv1alpha1.PipelineError) int {
-		return cmp.Or(cmp.Compare(b.Collectors, a.Collectors),
-			cmp.Compare(errortext.WithoutPositions(a.Message), errortext.WithoutPositions(b.Message)))
-	})
-	return all[:min(len(all), maxErrors)]
-}
 
 // receives reports whether Fleet Management would deliver a pipeline with the given config type and matchers to c. Inactive collectors are
 // excluded because they no longer poll for configuration.
 func receives(c *fleetclient.Collector, configType fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
+	return c.MarkedInactiveAt.IsZero() && isSelected(c, configType, matchers)
+}
+
+// isSelected is like receives, but includes inactive collectors.
+func isSelected(c *fleetclient.Collector, configType fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
 	isOTel := c.Type == fleetclient.CollectorOTel
-	if !c.MarkedInactiveAt.IsZero() || c.Enabled != nil && !*c.Enabled || isOTel != (configType == fleetmanagementv1alpha1.ConfigTypeOTel) {
+	if c.Enabled != nil && !*c.Enabled || isOTel != (configType == fleetmanagementv1alpha1.ConfigTypeOTel) {
 		return false
 	}
 	for i := range matchers {
@@ -149,6 +75,8 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 		reporting = waiting + *c.Applied + *c.Failed
 	}
 	switch {
+	case len(c.Errors) > 0:
+		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonCollectorsFailed, describeFailed(c)
 	case c.Matched == 0:
 		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonNoMatch, "No active collector matches the pipeline. Check spec.matchers and spec.configType."
 	case polling == 0:
@@ -157,9 +85,6 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	case c.Applied == nil:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = "No collector has reported whether it is running the pipeline. " + stateRequirements
-	case *c.Failed > 0:
-		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
-		condition.Message = fmt.Sprintf("%d of %d collectors rejected the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
 	case c.Lost > (polling+c.Lost)/lossDivisor:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = fmt.Sprintf("%d of %d collectors have stopped contacting Fleet Management since the pipeline changed. "+
@@ -192,31 +117,61 @@ func describeApplied(c *fleetmanagementv1alpha1.PipelineCollectors) string {
 	return message + "."
 }
 
-func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
-	summary := fmt.Sprintf("%d of %d collectors rejected their configuration, possibly because of another pipeline. ",
-		ptr.Deref(c.Unattributed, 0), c.Matched)
-	if c.UnattributedErrors[0].Message == hiddenError {
-		return summary + hiddenError
+func describeFailed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
+	first := c.Errors[0]
+	rejected := "the pipeline"
+	if first.Suspects > 0 {
+		rejected = fmt.Sprintf("a change of %d pipelines, so this pipeline is one of several suspects", first.Suspects)
 	}
-	return summary + "The most frequent error is: " + c.UnattributedErrors[0].Message
+
+	if failed := ptr.Deref(c.Failed, 0); failed > 0 {
+		return fmt.Sprintf("%d of %d collectors rejected %s. %s", failed, c.Matched, rejected, describeError(first))
+	}
+	return fmt.Sprintf("Collector %q has reported no new result since it rejected %s. %s", first.ExampleCollectorID, rejected, describeError(first))
 }
 
-// hiddenError replaces the text of an error that a tenant must not read.
-const hiddenError = "A TenantPolicy hides the error, but an administrator can read it in Fleet Management, " +
-	"on the collectors named in status.collectors.unattributedErrors."
+func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
+	return fmt.Sprintf("%d of %d collectors rejected their configuration, possibly because of another pipeline. %s",
+		ptr.Deref(c.Unattributed, 0), c.Matched, describeError(c.UnattributedErrors[0]))
+}
 
-// HideUnattributed removes the text of unattributed errors from the counts and from the Applied condition, either of which can be nil.
-// These errors can quote another pipeline, including its secrets.
-func HideUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors, applied *metav1.Condition) {
-	if c == nil || len(c.UnattributedErrors) == 0 {
+func describeError(e fleetmanagementv1alpha1.PipelineError) string {
+	if strings.HasPrefix(e.Message, hiddenError) {
+		return e.Message
+	}
+	return "The most frequent error is: " + e.Message
+}
+
+// hiddenError and the name of a field replace the text of an error that a tenant must not read.
+const hiddenError = "A TenantPolicy hides the error, but an administrator can read it in Fleet Management, on the collectors named in "
+
+// HideForeignErrors removes the text of the errors that another pipeline might cause from the counts and from the Applied condition,
+// either of which can be nil. These errors can quote that pipeline, including its secrets.
+func HideForeignErrors(c *fleetmanagementv1alpha1.PipelineCollectors, applied *metav1.Condition) {
+	if c == nil {
 		return
 	}
 	for i := range c.UnattributedErrors {
-		c.UnattributedErrors[i].Message = hiddenError
+		c.UnattributedErrors[i].Message = hiddenError + "status.collectors.unattributedErrors."
 	}
-	if applied != nil && applied.Reason == fleetmanagementv1alpha1.ReasonErrorsUnattributed {
+	for i, e := range c.Errors {
+		if e.Suspects > 0 {
+			c.Errors[i].Message = hiddenError + "status.collectors.errors."
+		}
+	}
+
+	switch {
+	case applied == nil:
+	case applied.Reason == fleetmanagementv1alpha1.ReasonErrorsUnattributed && len(c.UnattributedErrors) > 0:
 		applied.Message = describeUnattributed(c)
+	case applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed && len(c.Errors) > 0:
+		applied.Message = describeFailed(c)
 	}
+}
+
+// HasErrors reports whether collectors reject a configuration that contains the pipeline, whichever pipeline is the cause. c can be nil.
+func HasErrors(c *fleetmanagementv1alpha1.PipelineCollectors) bool {
+	return c != nil && len(c.Errors)+len(c.UnattributedErrors) > 0
 }
 
 // Differ reports whether `before` and `after` differ enough to justify a status update. It returns true if a count has changed by more than
@@ -245,10 +200,15 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	return haveOtherMessages(before.Errors, after.Errors) || haveOtherMessages(before.UnattributedErrors, after.UnattributedErrors)
 }
 
-// haveOtherMessages reports whether `after` contains a new message, or whether all errors have disappeared.
+// haveOtherMessages reports whether `after` contains a new message or number of suspects, or whether all errors have disappeared.
 func haveOtherMessages(before, after []fleetmanagementv1alpha1.PipelineError) bool {
-	return len(before) > 0 && len(after) == 0 || slices.ContainsFunc(after, func(e fleetmanagementv1alpha1.PipelineError) bool {
-		return !slices.ContainsFunc(before, func(known fleetmanagementv1alpha1.PipelineError) bool { return known.Message == e.Message })
+	if len(after) == 0 {
+		return len(before) > 0
+	}
+	return slices.ContainsFunc(after, func(e fleetmanagementv1alpha1.PipelineError) bool {
+		return !slices.ContainsFunc(before, func(known fleetmanagementv1alpha1.PipelineError) bool {
+			return known.Message == e.Message && known.Suspects == e.Suspects
+		})
 	})
 }
 

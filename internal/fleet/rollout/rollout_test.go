@@ -36,7 +36,8 @@ func newCollector(id, config, message string, after time.Duration) fleetclient.C
 func countCollectors(collectors ...fleetclient.Collector) *fleetmanagementv1alpha1.PipelineCollectors {
 	pipelines := []fleetclient.Pipeline{newPipeline(), newSuspect("2", `loki.echo "a" { }`)}
 	pipelines[0].Contents = `local.fiel "a" { }`
-	return Count(pipelines[0], slices.Values(collectors), changedAt, new(Tracker).Causes(changedAt, slices.Values(pipelines), slices.Values(collectors)))
+	causes := new(Tracker).Causes(changedAt, slices.Values(pipelines), slices.Values(collectors))
+	return Count(pipelines[0], slices.Values(collectors), changedAt, causes, nil)
 }
 
 func newCounts(applied, applying, failed, unattributed int32) fleetmanagementv1alpha1.PipelineCollectors {
@@ -49,7 +50,7 @@ func newCounts(applied, applying, failed, unattributed int32) fleetmanagementv1a
 func TestCollectorsAreCountedByState(t *testing.T) {
 	g := NewWithT(t)
 	counts := countCollectors(
-		newCollector("a", "APPLIED", "", time.Second),
+		newCollector("a", "APPLIED", "", time.Hour),
 		newCollector("b", "APPLIED", "", -time.Second), // has not requested the changed configuration yet
 		newCollector("c", "APPLYING", "", time.Hour),
 		newCollector("e", "FAILED", unknownComponent, time.Hour),
@@ -69,13 +70,15 @@ func TestOnlyMatchesAreCountedIfNoStateIsReported(t *testing.T) {
 	NewWithT(t).Expect(counts).To(HaveValue(Equal(fleetmanagementv1alpha1.PipelineCollectors{Matched: 2})))
 }
 
-func TestAFailureBeforeTheLastChangeDoesNotCount(t *testing.T) {
+func TestAReportCountsOnlyIfItCanCoverTheLastChange(t *testing.T) {
 	g := NewWithT(t)
 	const message = unknownComponent
-	for _, after := range []time.Duration{-time.Minute, 0, failureDelay - 1} {
+	for _, after := range []time.Duration{-time.Minute, 0, fleetclient.ReportDelay - 1} {
 		g.Expect(countCollectors(newCollector("a", "FAILED", message, after))).To(HaveValue(Equal(newCounts(0, 1, 0, 0))), after.String())
+		g.Expect(countCollectors(newCollector("a", "APPLIED", "", after))).To(HaveValue(Equal(newCounts(0, 1, 0, 0))), after.String())
 	}
-	g.Expect(countCollectors(newCollector("a", "FAILED", message, failureDelay)).Failed).To(HaveValue(BeEquivalentTo(1)))
+	g.Expect(countCollectors(newCollector("a", "APPLIED", "", fleetclient.ReportDelay)).Applied).To(HaveValue(BeEquivalentTo(1)))
+	g.Expect(countCollectors(newCollector("a", "FAILED", message, fleetclient.ReportDelay)).Failed).To(HaveValue(BeEquivalentTo(1)))
 }
 
 func TestAFailureCountsForThePipelineThatItsErrorNames(t *testing.T) {
@@ -115,13 +118,13 @@ func TestOnlyCollectorsThatReceiveThePipelineCount(t *testing.T) {
 		"an unspecified type":     {fleetclient.Collector{Type: fleetclient.CollectorUnspecified}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			counts := Count(newPipeline(test.matchers...), slices.Values([]fleetclient.Collector{test.collector}), changedAt, nil)
+			counts := Count(newPipeline(test.matchers...), slices.Values([]fleetclient.Collector{test.collector}), changedAt, Causes{}, nil)
 			NewWithT(t).Expect(counts.Matched).To(Equal(test.want))
 		})
 	}
 	pipeline := newPipeline()
 	pipeline.Enabled = false
-	NewWithT(t).Expect(Count(pipeline, slices.Values([]fleetclient.Collector{{}}), changedAt, nil)).To(BeNil())
+	NewWithT(t).Expect(Count(pipeline, slices.Values([]fleetclient.Collector{{}}), changedAt, Causes{}, nil)).To(BeNil())
 }
 
 func TestErrorsAreOrderedByFrequency(t *testing.T) {
@@ -203,7 +206,7 @@ func TestAppliedIsAGateForARollout(t *testing.T) {
 	unhealthy.State.Health = "error"
 	changed := func(keys ...string) all {
 		c := healthy
-		c.State.Unpolled = &fleetclient.CollectorChange{Keys: keys}
+		c.State.RecentChange = &fleetclient.CollectorChange{Time: c.State.LastSeen.Add(-time.Minute), Keys: keys}
 		return all{c}
 	}
 	failed := func(message string) all { return all{newCollector("c", "FAILED", message, time.Hour)} }
@@ -211,7 +214,7 @@ func TestAppliedIsAGateForARollout(t *testing.T) {
 		collectors      all
 		reason, message string
 	}{
-		"selected after its last poll":       {changed("ring"), "Applying", ""},
+		"selected just before its poll":      {changed("ring"), "Applying", ""},
 		"changed in an unknown way":          {changed(), "Applying", ""},
 		"an unrelated attribute has changed": {changed("team"), "Applied", ""},
 		"one is silent":                      {all{healthy, gone}, "Applied", "no contact with 1"},
@@ -224,7 +227,7 @@ func TestAppliedIsAGateForARollout(t *testing.T) {
 	} {
 		pipeline, collectors, listed := newPipeline("ring!=0"), slices.Values(test.collectors), changedAt.Add(time.Hour)
 		causes := new(Tracker).Causes(listed, slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
-		condition := Condition(Count(pipeline, collectors, listed, causes))
+		condition := Condition(Count(pipeline, collectors, listed, causes, nil))
 		NewWithT(t).Expect(condition).To(And(HaveField("Reason", test.reason), HaveField("Message", ContainSubstring(test.message))), name)
 	}
 }
@@ -259,7 +262,7 @@ func TestAPipelineIsNotAppliedIfManyCollectorsStopAfterItsChange(t *testing.T) {
 		add(test.stoppedBefore, -time.Hour, -time.Minute)
 		add(test.stoppedAfter, -time.Hour, time.Minute)
 		add(test.started, time.Minute, time.Hour)
-		condition := Condition(Count(newPipeline(), slices.Values(collectors), changedAt.Add(time.Hour), nil))
+		condition := Condition(Count(newPipeline(), slices.Values(collectors), changedAt.Add(time.Hour), Causes{}, nil))
 		NewWithT(t).Expect(condition.Status).To(Equal(test.want), name)
 	}
 }

@@ -21,18 +21,23 @@ type state int
 
 const (
 	notReported state = iota
+	inactive
 	silent
 	loading
+	// obscured means that the collector reports a failed poll, which can hide a success or a rejection.
+	obscured
 	rejecting
 	running
 )
 
-// stateOf returns the state of a collector that receives a pipeline, which has the given matchers and was last changed at updated.
-func stateOf(c *fleetclient.Collector, matchers []matcher.Matcher, updated, listed time.Time) state {
-	age := c.State.LastSeen.Sub(updated)
-	hasPolled := age >= 0 && !mayBeNewlySelected(c.State.Unpolled, matchers)
+// stateOf returns the state of a collector that a pipeline selects. changed is the result of lastChange.
+func stateOf(c *fleetclient.Collector, changed, listed time.Time) state {
+	hasPolled := !c.State.LastSeen.Before(changed)
+	isCurrent := c.State.Covers(changed)
 	switch {
-	case hasPolled && hasRejected(c) && age >= failureDelay:
+	case !c.MarkedInactiveAt.IsZero():
+		return inactive
+	case isCurrent && hasRejected(c):
 		return rejecting
 	case hasPolled && hasRejected(c), hasPolled && c.State.Config == fleetclient.ConfigApplying:
 		return loading // even if the collector is silent, because the pipeline may have stopped it
@@ -40,18 +45,34 @@ func stateOf(c *fleetclient.Collector, matchers []matcher.Matcher, updated, list
 		return silent
 	case c.State.Config == "":
 		return notReported
-	case hasPolled && c.State.Config == fleetclient.ConfigApplied:
+	case isCurrent && c.State.Config == fleetclient.ConfigApplied:
 		return running
+	case isCurrent && hasFailedPoll(c):
+		return obscured
 	default:
 		return loading
 	}
 }
 
-func mayBeNewlySelected(change *fleetclient.CollectorChange, matchers []matcher.Matcher) bool {
+// lastChange returns the time since which c may have received the current version of a pipeline. The pipeline has the given matchers, and
+// was last changed at updated.
+func lastChange(c *fleetclient.Collector, matchers []matcher.Matcher, updated time.Time) time.Time {
+	change := c.State.RecentChange
 	if change == nil {
-		return false
+		return updated
 	}
-	return change.Keys == nil || slices.ContainsFunc(matchers, func(m matcher.Matcher) bool { return slices.Contains(change.Keys, m.Name()) })
+	isChanged := func(m matcher.Matcher) bool { return slices.Contains(change.Keys, m.Name()) }
+	if change.Keys == nil || slices.ContainsFunc(matchers, isChanged) {
+		return later(updated, change.Time)
+	}
+	return updated
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
 }
 
 // fetchError matches the error of a collector's own request to Fleet Management, which starts with a Connect code or an HTTP status. Alloy
@@ -61,4 +82,8 @@ var fetchError = regexp.MustCompile(`^(?:(?:unavailable|deadline_exceeded|cancel
 
 func hasRejected(c *fleetclient.Collector) bool {
 	return c.State.Config == fleetclient.ConfigFailed && !fetchError.MatchString(c.State.ConfigError)
+}
+
+func hasFailedPoll(c *fleetclient.Collector) bool {
+	return c.State.Config == fleetclient.ConfigFailed && fetchError.MatchString(c.State.ConfigError)
 }

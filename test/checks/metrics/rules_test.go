@@ -46,6 +46,7 @@ func healthySeries(more ...string) []string {
 		`fleet_api_paused{reason="NoCredentials"} 0x400`,
 		`fleet_api_paused{reason="RateLimited"} 0x400`,
 		`fleet_pipelines_orphaned{} 0x400`,
+		`fleet_pipelines_rejected{} 0x400`,
 		`fleet_resources{kind="Pipeline", ready="True", reason="Synced"} 40x400`,
 		`fleet_stack_objects{kind="pipelines"} 50x400`,
 		`fleet_stack_objects{kind="collectors"} 300x400`,
@@ -128,6 +129,11 @@ func fleetScenarios() map[string]scenario {
 			[]string{`CandorFleetDeletionBlocked{namespace="candor-system", kind="Collector", reason="SyncFailed", ` + warning},
 		},
 		"a resource cannot be deleted for 5 minutes": {healthySeries(`fleet_deletions_blocked{kind="Collector", reason="SyncFailed"} _x60 3x5 _x300`), 70 * time.Minute, nil},
+		"collectors reject their configuration": {
+			replaceSeries(healthySeries(), `fleet_pipelines_rejected{} 0x60 2x300`), 75 * time.Minute,
+			[]string{`CandorFleetConfigurationRejected{namespace="candor-system", ` + warning},
+		},
+		"a rejected change is reverted within 5 minutes": {replaceSeries(healthySeries(), `fleet_pipelines_rejected{} 0x60 2x5 0x300`), 65 * time.Minute, nil},
 		"pipelines are orphaned": {
 			replaceSeries(healthySeries(), `fleet_pipelines_orphaned{} 0x60 4x300`), 125 * time.Minute,
 			[]string{`CandorFleetOrphans{namespace="candor-system", ` + warning},

@@ -27,6 +27,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
@@ -65,7 +66,11 @@ func testEndpoints(fake *fleetserver.Server) http.Handler {
 		return decodeAndStore(body, &pipelinev1.Pipeline{}, func(p *pipelinev1.Pipeline) { fake.PutPipeline(p) })
 	}))
 	mux.Handle("POST /collectors", postHandler(func(body []byte) error {
-		return decodeAndStore(body, &collectorv1.Collector{}, fake.PutCollector)
+		return decodeAndStore(body, &collectorv1.Collector{}, func(c *collectorv1.Collector) {
+			fake.PutCollector(c)
+			// Candor ignores reports for two minutes after each change. A heartbeat in the future saves the tests that wait.
+			fake.SetCollectorState(c.GetId(), fleetserver.CollectorState{LastSeen: time.Now().Add(12 * time.Hour)})
+		})
 	}))
 	var records atomic.Value
 	records.Store([]byte("[]"))

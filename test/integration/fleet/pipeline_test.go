@@ -5,6 +5,7 @@ package fleet_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -21,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
 	"github.com/candor-dev/candor/test/match"
@@ -601,6 +603,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		}
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("web"))
+		env.advanceClock(fleetclient.ReportDelay)
 		return env
 	}
 	// pollCollectors advances the clock until the collectors are listed again.
@@ -625,7 +628,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 
 	It("are counted by state", func(ctx SpecContext) {
 		env := start(ctx)
-		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{LastSeen: env.clock.Now().Add(-time.Minute)})
+		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{LastSeen: env.clock.Now().Add(-time.Minute)}) // the poll that fetches
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("False/Applying"))
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 2, 1, 0, 0}))
@@ -703,6 +706,60 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		By("ignoring errors about the previous contents")
 		env.patchPipeline(ctx, "web", `{"spec":{"contents":"example {\n\tlevel = \"debug\"\n}"}}`)
 		eventually(env, applied(ctx, env)).Should(Equal("False/Applying"))
+		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(BeEmpty())
+	})
+
+	It("keep a rejection of several pipelines through a failed poll, a stop and a restart", func(ctx SpecContext) {
+		env := start(ctx)
+		const message = "2:1: Failed to build component: permission denied"
+		alloy := fleetserver.Alloy{LoadTime: 10 * time.Second, Load: func(contents []string) error {
+			if strings.Contains(strings.Join(contents, "\n"), "broken") {
+				return errors.New(message)
+			}
+			return nil
+		}}
+		pass := func(minutes int) {
+			for range minutes {
+				env.advanceClock(time.Minute)
+			}
+		}
+		env.fleet.StartAlloy("edge-1", alloy)
+		env.createSyncedPipelines(ctx, env.newPipeline("second"), env.newPipeline("unchanged"))
+		pass(6)
+
+		env.patchPipeline(ctx, "web", `{"spec":{"contents":"broken { }"}}`)
+		env.patchPipeline(ctx, "second", `{"spec":{"contents":"broken { }"}}`)
+		pass(5)
+		expectRejected := func() {
+			GinkgoHelper()
+			for _, name := range []string{"web", "second"} {
+				Expect(env.pipelineCondition(ctx, name, fleetmanagementv1alpha1.ConditionApplied)()).To(Equal("False/CollectorsFailed"))
+				Expect(env.pipelineStatus(ctx, name).Collectors.Errors).To(ConsistOf(
+					fleetmanagementv1alpha1.PipelineError{Message: message, Collectors: 1, ExampleCollectorID: "edge-1", Suspects: 2}))
+			}
+		}
+		expectRejected()
+		Expect(env.pipelineStatus(ctx, "unchanged").Collectors.Errors).To(BeEmpty())
+		eventually(env, env.eventNotes(ctx, "ErrorsUnattributed")).ShouldNot(BeEmpty())
+		Expect(env.metric("fleet_pipelines_rejected")()).To(Equal(3.0))
+
+		By("failing a poll, and restarting Candor")
+		writes := env.writes()
+		env.fleet.FailNextPoll("edge-1")
+		pass(3)
+		env.restartManager(ctx)
+		pass(3)
+		Expect(env.writes().Since(writes)).To(BeEmpty())
+
+		By("stopping the collector, and editing a field that is not sent")
+		env.fleet.StopAlloy("edge-1")
+		pass(3)
+		env.patchPipeline(ctx, "web", `{"spec":{"deletionPolicy":"Delete"}}`)
+		expectRejected()
+
+		By("withdrawing one pipeline")
+		env.patchPipeline(ctx, "web", `{"spec":{"matchers":["env=none"]}}`)
+		Expect(applied(ctx, env)()).To(Equal("False/NoMatch"))
 		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(BeEmpty())
 	})
 
@@ -798,6 +855,16 @@ var _ = Describe("A Pipeline with a block that Alloy rejects", func() {
 
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}, "spec": {"contents": "loki.echo \"a\" { }"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
+	})
+
+	It("is not sent under a name that hides the block", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.startManager(ctx)
+		env.create(ctx, env.newPipeline("logging"))
+		eventually(env, env.pipelineReady(ctx, "logging")).Should(Equal("False/ValidationError"))
+		env.patchPipeline(ctx, "logging", `{"metadata": {"annotations": {"fleetmanagement.grafana.com/dry-run": "true"}}}`)
+		Expect(env.pipelineCondition(ctx, "logging", "Validated")()).To(Equal("False/ValidationError"))
+		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
 	It("can be stopped and started again without sending the block", func(ctx SpecContext) {

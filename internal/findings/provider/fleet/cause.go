@@ -27,10 +27,15 @@ var causes = []struct{ phrase, cause string }{
 // Cause describes the error in an entry's message or a Finding's summary. Errors can quote secrets, so the result is one of a few fixed
 // sentences and contains nothing from text.
 func Cause(text string) string {
+	sentence := "Collectors reject the pipeline"
+	if strings.Contains(text, suspectNote) {
+		sentence = "This pipeline is one of several suspects. Collectors reject one of them"
+	}
+
 	for _, known := range causes {
 		if strings.Contains(text, known.phrase) {
-			return "Collectors reject the pipeline because " + known.cause + "."
+			return sentence + " because " + known.cause + "."
 		}
 	}
-	return "Collectors reject the pipeline."
+	return sentence + "."
 }

@@ -28,14 +28,17 @@ const maxSummaryBytes = 256
 // of digits in the positions.
 const maxHashedBytes = 400
 
+// suspectNote precedes an error that one of several pipelines causes. It is part of the summary, and so of the fingerprint.
+const suspectNote = "This pipeline is one of several suspects, which changed at the same time. "
+
 // Pipelines returns the report type for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
 func Pipelines() findings.ReportType {
 	return findings.ReportType{
 		Provider: "fleet", Kind: kind, CRD: "pipelines." + kind.Group, Install: "install Candor with Fleet Management enabled",
 		One: "configuration error", Many: "configuration errors", Class: findings.ClassConfigurationError,
 		Fields: []string{
-			"status.collectors.errors.message", "status.collectors.applied", "status.conditions.type", "status.conditions.status",
-			"status.conditions.reason",
+			"status.collectors.errors.message", "status.collectors.errors.suspects", "status.collectors.applied",
+			"status.conditions.type", "status.conditions.status", "status.conditions.reason",
 		},
 		Read: read,
 	}
@@ -59,6 +62,9 @@ func read(pipeline *unstructured.Unstructured) ([]findings.Report, *findings.Dro
 		message, _ := object["message"].(string)
 		message = errortext.WithoutPositions(untrusted.Clean(message))
 		hash := sha256.Sum256([]byte(findings.Truncate(message, maxHashedBytes)))
+		if object["suspects"] != nil {
+			message = suspectNote + message
+		}
 		entries = append(entries, findings.Entry{Rank: findings.High, ID: "error-" + hex.EncodeToString(hash[:6]), Message: message})
 	}
 	report := findings.Report{Subject: subject, Name: subject.Name, Entries: findings.SortEntries(entries)}
@@ -72,7 +78,8 @@ func read(pipeline *unstructured.Unstructured) ([]findings.Report, *findings.Dro
 }
 
 // isPending reports whether collectors could still reject a Pipeline. Errors are considered resolved only after the collectors have applied
-// the updated configuration. Collectors that do not report their state are ignored, unless no collector reports one.
+// the updated configuration, or a change has withdrawn it from all of them. Collectors that do not report their state are ignored,
+// unless no collector reports one.
 func isPending(pipeline *unstructured.Unstructured) bool {
 	conditions, _, _ := unstructured.NestedSlice(pipeline.Object, "status", "conditions")
 	_, hasState, _ := unstructured.NestedFieldNoCopy(pipeline.Object, "status", "collectors", "applied")

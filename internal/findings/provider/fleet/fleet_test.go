@@ -113,3 +113,18 @@ func TestTheCauseQuotesNothing(t *testing.T) {
 	g.Expect(Cause(`Failed to build component: open /hunter2: permission denied`)).To(Equal("Collectors reject the pipeline because they lack a permission."))
 	g.Expect(Cause(`"hunter2" should be a number`)).To(Equal("Collectors reject the pipeline."))
 }
+
+func TestAFindingStatesThatItsPipelineIsOneOfSeveralSuspects(t *testing.T) {
+	g := NewWithT(t)
+	sole, _ := readCached(t, withErrors(noComponent))
+	shared, err := readCached(t, map[string]any{"collectors": map[string]any{"errors": []any{
+		map[string]any{"message": noComponent, "suspects": int64(2)},
+	}}})
+	g.Expect(err).NotTo(HaveOccurred())
+
+	entry := shared[0].Entries[0]
+	g.Expect(entry.ID).To(Equal(sole[0].Entries[0].ID))
+	g.Expect(shared[0].Summary).To(HaveSuffix(noComponent))
+	g.Expect([]string{shared[0].Summary, Cause(shared[0].Summary), Cause(entry.Message)}).To(HaveEach(ContainSubstring("one of several suspects")))
+	g.Expect(Cause(sole[0].Summary)).NotTo(ContainSubstring("suspects"))
+}

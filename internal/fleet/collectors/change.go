@@ -13,22 +13,22 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// findUnpolled returns State.Unpolled for the next version of a cached collector. known is empty if the collector was not cached. Only a
-// visible change counts, because UpdatedAt can move for other reasons.
-func findUnpolled(known, next *client.Collector, changedAt time.Time) *client.CollectorChange {
+// findRecentChange returns State.RecentChange for the next version of a cached collector. known is empty if the collector was not cached.
+// Only a visible change counts, because UpdatedAt can move for other reasons.
+func findRecentChange(known, next *client.Collector, changedAt time.Time) *client.CollectorChange {
 	if next.State.LastSeen.IsZero() {
 		return nil
 	}
-	last := known.State.Unpolled
-	if last != nil && !next.State.LastSeen.Before(last.Time) {
+	last := known.State.RecentChange
+	if last != nil && next.State.Covers(last.Time) {
 		last = nil
 	}
-	if next.State.LastSeen.After(changedAt) {
+	if next.State.Covers(changedAt) {
 		return last
 	}
 	keys := attributes.ChangedKeys(known.RemoteAttributes, next.RemoteAttributes)
 	switch {
-	case known.ID == "" && next.State.LastSeen.Equal(changedAt): // the collector has just registered
+	case known.ID == "" && !next.State.LastSeen.Before(changedAt): // a registration or a poll can have moved UpdatedAt
 		return nil
 	case known.ID == "", !ptr.Equal(known.Enabled, next.Enabled):
 		keys = nil

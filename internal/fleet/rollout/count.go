@@ -1,0 +1,215 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/matcher"
+	"github.com/candor-dev/candor/internal/formats/errortext"
+)
+
+const maxErrors = 3
+
+// Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
+// pipeline is disabled or its matchers are invalid. listed is the time when the collectors were listed.
+//
+// stored is an earlier result, or nil if the pipeline has changed since. Its errors remain until a collector's report disproves them.
+func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector], listed time.Time, causes Causes,
+	stored *fleetmanagementv1alpha1.PipelineCollectors,
+) *fleetmanagementv1alpha1.PipelineCollectors {
+	matchers, err := matcher.ParseAll(pipeline.Matchers)
+	if err != nil || !pipeline.Enabled {
+		return nil
+	}
+
+	last := ptr.Deref(stored, fleetmanagementv1alpha1.PipelineCollectors{})
+	t := tally{
+		pipeline: pipeline, causes: causes, rejections: newRejections(last.Errors),
+		own: errorCounts{}, others: errorCounts{}, stuckErrors: errorCounts{},
+	}
+	for c := range collectors {
+		if !isSelected(&c, pipeline.ConfigType, matchers) {
+			continue
+		}
+		changed := lastChange(&c, matchers, pipeline.UpdatedAt)
+		c.State.ConfigError = causes.errorSince(&c, changed)
+		state := stateOf(&c, changed, listed)
+		t.rejections.observe(&c, state, changed)
+		t.add(&c, state)
+	}
+
+	t.keepOwnErrors()
+	t.keepOtherErrors(last)
+	t.reportStuck()
+	return t.result()
+}
+
+// tally counts the collectors of one pipeline.
+type tally struct {
+	pipeline   fleetclient.Pipeline
+	causes     Causes
+	rejections rejections
+
+	matched, applied, applying, failed, unattributed, unhealthy, silent int32
+	// stopped and started count the collectors that did so after the pipeline's last change.
+	stopped, started int32
+	// newest is the latest time at which a running collector was registered.
+	newest      time.Time
+	own, others errorCounts
+
+	// obscured counts the collectors that report a failed poll, and stuck counts those of them that never recover.
+	obscured, stuck int32
+	stuckErrors     errorCounts
+}
+
+func (t *tally) add(c *fleetclient.Collector, s state) {
+	if s != inactive {
+		t.matched++
+	}
+	switch s {
+	case running:
+		t.addRunning(c)
+	case rejecting:
+		t.addRejecting(c)
+	case loading:
+		t.applying++
+	case obscured:
+		t.obscured++
+		if t.causes.isStuck(c) {
+			t.stuck++
+			t.stuckErrors.add(c, 0)
+		}
+	case silent:
+		t.silent++
+		if !c.State.LastSeen.Before(t.pipeline.UpdatedAt) {
+			t.stopped++
+		}
+	case inactive, notReported:
+	}
+}
+
+func (t *tally) addRunning(c *fleetclient.Collector) {
+	t.applied++
+	t.newest = later(t.newest, c.CreatedAt)
+	if c.CreatedAt.After(t.pipeline.UpdatedAt) {
+		t.started++
+	}
+	if c.State.Health == "error" {
+		t.unhealthy++
+	}
+}
+
+func (t *tally) addRejecting(c *fleetclient.Collector) {
+	suspectIDs := t.causes.suspectsOf(c)
+	stored := t.rejections.find(c.State.ConfigError)
+	switch {
+	case slices.Contains(suspectIDs, t.pipeline.ID):
+		t.failed++
+		t.own.add(c, int32(len(suspectIDs)))
+	case stored != nil && (len(suspectIDs) == 0 || stored.isRepeatedBy(c)): // after a restart, only the status has the attribution
+		t.failed++
+		t.own.add(c, stored.Suspects)
+	default:
+		t.unattributed++
+		t.others.add(c, 0)
+	}
+}
+
+// keepOwnErrors keeps the stored errors of the pipeline that no report has disproved.
+func (t *tally) keepOwnErrors() {
+	hasResult := t.applied+t.failed+t.unattributed > 0
+	isConclusive := hasResult && isTolerated(t.obscured, t.matched)
+	reported := t.own.mostFrequent()
+
+	var expected int32
+	for _, r := range t.rejections {
+		isReported := slices.ContainsFunc(reported, r.isContinuedBy)
+		if !isReported && isConclusive && !r.awaitsCollector(t.newest) {
+			continue
+		}
+		expected += r.Collectors
+		if !isReported {
+			t.own[errortext.WithoutPositions(r.Message)] = r.withAwaitedExample()
+		}
+	}
+	t.failed += t.takeObscured(expected - t.failed)
+}
+
+// keepOtherErrors keeps the stored unattributed errors that failed polls have replaced.
+func (t *tally) keepOtherErrors(stored fleetmanagementv1alpha1.PipelineCollectors) {
+	kept := t.takeObscured(ptr.Deref(stored.Unattributed, 0) - t.unattributed)
+	t.unattributed += kept
+	if kept == 0 || len(t.others) > 0 {
+		return
+	}
+	for _, e := range stored.UnattributedErrors {
+		t.others[errortext.WithoutPositions(e.Message)] = e
+	}
+}
+
+// reportStuck reports the rejections whose error was replaced before Candor could read it.
+func (t *tally) reportStuck() {
+	if t.stuck > 0 {
+		t.unattributed += t.takeObscured(t.stuck)
+		maps.Copy(t.others, t.stuckErrors)
+	}
+}
+
+// takeObscured removes up to limit obscured collectors, the stuck ones first, and returns their number.
+func (t *tally) takeObscured(limit int32) int32 {
+	taken := min(max(limit, 0), t.obscured)
+	t.obscured -= taken
+	t.stuck = max(t.stuck-taken, 0)
+	return taken
+}
+
+func (t *tally) result() *fleetmanagementv1alpha1.PipelineCollectors {
+	counts := &fleetmanagementv1alpha1.PipelineCollectors{
+		Matched: t.matched, Silent: t.silent, Lost: max(t.stopped-t.started, 0),
+		Errors: t.own.mostFrequent(), UnattributedErrors: t.others.mostFrequent(),
+	}
+	if applying := t.applying + t.obscured; t.applied+applying+t.failed+t.unattributed > 0 {
+		counts.Applied, counts.Applying, counts.Unhealthy = new(t.applied), &applying, new(t.unhealthy)
+		counts.Failed, counts.Unattributed = new(t.failed), new(t.unattributed)
+	}
+	return counts
+}
+
+// errorCounts groups the errors of collectors by their message without positions.
+type errorCounts map[string]fleetmanagementv1alpha1.PipelineError
+
+// add counts c's error, which the given number of pipelines might cause. If one collector has only one suspect, the error has too.
+func (e errorCounts) add(c *fleetclient.Collector, suspects int32) {
+	if suspects == 1 {
+		suspects = 0
+	}
+
+	key := errortext.WithoutPositions(c.State.ConfigError)
+	group := e[key]
+	if group.Collectors == 0 || c.ID < group.ExampleCollectorID {
+		group.Message, group.ExampleCollectorID = c.State.ConfigError, c.ID
+	}
+	if group.Collectors == 0 || suspects < group.Suspects {
+		group.Suspects = suspects
+	}
+	group.Collectors++
+	e[key] = group
+}
+
+func (e errorCounts) mostFrequent() []fleetmanagementv1alpha1.PipelineError {
+	all := slices.SortedFunc(maps.Values(e), func(a, b fleetmanagementv1alpha1.PipelineError) int {
+		return cmp.Or(cmp.Compare(b.Collectors, a.Collectors),
+			cmp.Compare(errortext.WithoutPositions(a.Message), errortext.WithoutPositions(b.Message)))
+	})
+	return all[:min(len(all), maxErrors)]
+}

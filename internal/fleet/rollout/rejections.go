@@ -1,0 +1,106 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"cmp"
+	"time"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/formats/errortext"
+)
+
+// rejection is an error in a Pipeline's status, together with the collectors that have reported it and have no new result.
+type rejection struct {
+	fleetmanagementv1alpha1.PipelineError
+	// isExampleAwaited is true if the example collector is active but has no new result.
+	isExampleAwaited bool
+	// stoppedID is a collector that stopped with the error. A collector that was registered after replaceableAfter takes its place.
+	stoppedID        string
+	replaceableAfter time.Time
+}
+
+type rejections []*rejection
+
+func newRejections(stored []fleetmanagementv1alpha1.PipelineError) rejections {
+	var all rejections
+	for _, e := range stored {
+		all = append(all, &rejection{PipelineError: e})
+	}
+	return all
+}
+
+// observe records whether c still owes a result. changed is the time of the last change to c's pipelines.
+func (all rejections) observe(c *fleetclient.Collector, s state, changed time.Time) {
+	if s == rejecting || c.State.Config == fleetclient.ConfigApplied {
+		return
+	}
+	for _, r := range all {
+		isExample := c.ID == r.ExampleCollectorID
+		switch {
+		case s != inactive:
+			r.isExampleAwaited = r.isExampleAwaited || isExample
+		case isExample, c.State.LastSeen.After(changed) && r.hasMessage(c.State.ConfigError):
+			r.addStopped(c)
+		}
+	}
+}
+
+// addStopped keeps the stopped collector that is the last to be replaced.
+func (r *rejection) addStopped(c *fleetclient.Collector) {
+	// In a rolling update, the new Pod starts before the old one stops.
+	stoppedAt := cmp.Or(c.State.LastSeen, c.MarkedInactiveAt)
+	after := later(c.CreatedAt, stoppedAt.Add(-silence))
+
+	if r.stoppedID == "" || cmp.Or(after.Compare(r.replaceableAfter), cmp.Compare(r.stoppedID, c.ID)) > 0 {
+		r.stoppedID, r.replaceableAfter = c.ID, after
+	}
+}
+
+// awaitsCollector reports whether a collector with the error has neither a new result nor a replacement. newest is the latest time at
+// which a collector that runs the pipeline was registered.
+func (r *rejection) awaitsCollector(newest time.Time) bool {
+	isUnreplaced := r.stoppedID != "" && !newest.After(r.replaceableAfter)
+	return r.isExampleAwaited || isUnreplaced
+}
+
+// withAwaitedExample returns the error with an example collector that still owes a result, if one is known.
+func (r *rejection) withAwaitedExample() fleetmanagementv1alpha1.PipelineError {
+	e := r.PipelineError
+	if !r.isExampleAwaited && r.stoppedID != "" {
+		e.ExampleCollectorID = r.stoppedID
+	}
+	return e
+}
+
+// find returns the rejection that explains an error of unknown cause, or nil. One of several suspects stays a suspect for any such error,
+// because the stored message can be hidden, and because fixing one suspect can uncover the error of the next.
+func (all rejections) find(message string) *rejection {
+	var shared *rejection
+	for _, r := range all {
+		if r.hasMessage(message) {
+			return r
+		}
+		if r.Suspects > 0 {
+			shared = r
+		}
+	}
+	return shared
+}
+
+// isRepeatedBy reports whether c is the example collector, and still has the same error.
+func (r *rejection) isRepeatedBy(c *fleetclient.Collector) bool {
+	return c.ID == r.ExampleCollectorID && r.hasMessage(c.State.ConfigError)
+}
+
+// isContinuedBy reports whether a current error takes the place of r.
+func (r *rejection) isContinuedBy(e fleetmanagementv1alpha1.PipelineError) bool {
+	areBothShared := r.Suspects > 0 && e.Suspects > 0
+	return areBothShared || r.hasMessage(e.Message)
+}
+
+func (r *rejection) hasMessage(message string) bool {
+	return errortext.WithoutPositions(r.Message) == errortext.WithoutPositions(message)
+}

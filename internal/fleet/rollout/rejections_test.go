@@ -1,0 +1,117 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/test/golden"
+)
+
+const failedPoll = "unavailable: 502 Bad Gateway"
+
+// countAt counts the collectors of the first of two pipelines, which no error message can tell apart.
+func countAt(tracker *Tracker, after time.Duration, stored *fleetmanagementv1alpha1.PipelineCollectors, collectors ...fleetclient.Collector,
+) *fleetmanagementv1alpha1.PipelineCollectors {
+	pipelines, listed := []fleetclient.Pipeline{newSuspect("1", validFile), newSuspect("2", validFile)}, changedAt.Add(after)
+	causes := tracker.Causes(listed, slices.Values(pipelines), slices.Values(collectors))
+	return Count(pipelines[0], slices.Values(collectors), listed, causes, stored)
+}
+
+func TestAStoredRejectionEndsOnlyWithEvidence(t *testing.T) {
+	type all = []fleetclient.Collector
+	runs := func(id string) fleetclient.Collector { return newCollector(id, "APPLIED", "", time.Hour) }
+	fails := func(id, message string) fleetclient.Collector { return newCollector(id, "FAILED", message, time.Hour) }
+	stopped := func(c fleetclient.Collector) fleetclient.Collector {
+		c.MarkedInactiveAt = changedAt.Add(time.Hour)
+		return c
+	}
+	registered := func(c fleetclient.Collector, after time.Duration) fleetclient.Collector {
+		c.CreatedAt = changedAt.Add(after)
+		return c
+	}
+	longAgo := stopped(newCollector("b", "FAILED", vagueError, -time.Hour))
+
+	for name, test := range map[string]struct {
+		collectors all
+		reason     string
+		failed     int32
+	}{
+		"the error continues":                 {all{fails("a", vagueError), runs("b")}, "CollectorsFailed", 1},
+		"a poll fails":                        {all{fails("a", failedPoll), runs("b")}, "CollectorsFailed", 1},
+		"a poll of the second one fails":      {all{runs("a"), fails("b", failedPoll)}, "CollectorsFailed", 1},
+		"the only collector stops":            {all{stopped(fails("a", vagueError))}, "CollectorsFailed", 0},
+		"the only collector is deleted":       {nil, "CollectorsFailed", 0},
+		"it stops, and another one runs":      {all{stopped(fails("a", vagueError)), runs("b")}, "CollectorsFailed", 0},
+		"it stops without a state":            {all{stopped(fleetclient.Collector{ID: "a"}), runs("b")}, "CollectorsFailed", 0},
+		"the second one stops":                {all{runs("a"), stopped(fails("b", vagueError))}, "CollectorsFailed", 0},
+		"it is starting":                      {all{newCollector("a", "", "", time.Hour), runs("b")}, "CollectorsFailed", 0},
+		"it recovers":                         {all{runs("a")}, "Applied", 0},
+		"it recovers and stops":               {all{stopped(runs("a")), runs("b")}, "Applied", 0},
+		"another one stopped before a change": {all{runs("a"), longAgo}, "Applied", 0},
+		"it is deleted, and another one runs": {all{runs("b")}, "Applied", 0},
+		"a new collector replaces it":         {all{stopped(fails("a", vagueError)), registered(runs("b"), 59*time.Minute)}, "Applied", 0},
+		"an old collector does not":           {all{stopped(fails("a", vagueError)), registered(runs("b"), time.Minute)}, "CollectorsFailed", 0},
+		"it reports another error":            {all{fails("a", "out of memory")}, "ErrorsUnattributed", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, stored := NewWithT(t), newCounts(0, 0, 1, 0)
+			stored.Errors = []fleetmanagementv1alpha1.PipelineError{{Message: vagueError, Collectors: 1, ExampleCollectorID: "a"}}
+
+			counts := countAt(new(Tracker), time.Hour, &stored, test.collectors...)
+			condition := Condition(counts)
+			g.Expect(condition.Reason).To(Equal(test.reason))
+			if counts.Failed != nil {
+				g.Expect(*counts.Failed).To(Equal(test.failed))
+			}
+			if test.reason == "CollectorsFailed" {
+				g.Expect(condition.Message).To(HaveSuffix(vagueError))
+			}
+			g.Expect(countAt(new(Tracker), time.Hour, counts, test.collectors...)).To(Equal(counts), "after another restart")
+		})
+	}
+}
+
+func TestAnErrorThatAFailedPollReplacesEarlyIsStillReported(t *testing.T) {
+	g, tracker, only := NewWithT(t), new(Tracker), newSuspect("only", validFile)
+	g.Expect(observe(tracker, time.Minute, vagueError, only)).To(BeEmpty())
+	g.Expect(observe(tracker, 3*time.Minute, failedPoll, only)).To(ConsistOf("only"))
+	g.Expect(observe(tracker, 9*time.Minute, failedPoll, editedAfter(only, 4*time.Minute))).To(BeEmpty(), "the error is older than the fix")
+}
+
+func TestAFailedPollIsARejectionOnlyIfItOutlastsLaterPolls(t *testing.T) {
+	g, tracker := NewWithT(t), new(Tracker)
+	report := func(after time.Duration) fleetclient.Collector { return newCollector("a", "FAILED", failedPoll, after) }
+
+	g.Expect(HasErrors(countAt(tracker, time.Hour, nil, report(time.Hour)))).To(BeFalse())
+	g.Expect(HasErrors(countAt(tracker, 74*time.Minute, nil, report(74*time.Minute)))).To(BeFalse())
+
+	counts := countAt(tracker, 75*time.Minute, nil, report(75*time.Minute))
+	g.Expect(Condition(counts).Reason).To(Equal("ErrorsUnattributed"))
+	g.Expect(countAt(new(Tracker), 76*time.Minute, counts, report(76*time.Minute))).To(Equal(counts), "after a restart")
+}
+
+func TestATenantDoesNotReadAnErrorWithSeveralSuspects(t *testing.T) {
+	g, tracker := NewWithT(t), new(Tracker)
+	rejecting := newCollector("a", "FAILED", "open /hunter2: permission denied", 3*time.Minute)
+	countAt(tracker, 0, nil, newCollector("a", "APPLIED", "", 0))
+	counts := countAt(tracker, 3*time.Minute, nil, rejecting)
+	condition := Condition(counts)
+	g.Expect(condition.Message).To(golden.Message(t, "visible"))
+
+	HideForeignErrors(counts, &condition)
+	g.Expect(fmt.Sprint(counts, condition)).NotTo(ContainSubstring("hunter2"))
+	g.Expect(condition.Message).To(golden.Message(t, "hidden"))
+
+	restarted := countAt(new(Tracker), 3*time.Minute, counts, rejecting)
+	HideForeignErrors(restarted, nil)
+	g.Expect(restarted).To(Equal(counts))
+}
