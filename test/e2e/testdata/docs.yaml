@@ -256,6 +256,8 @@ pages:
 - files: docs/guides/fleet/discovery.md
 
 - files: docs/guides/fleet/git.md
+  after: |
+    kubectl get fmp -n pipelines -o json | jq -e '[.items[].spec.deletionPolicy] | unique == ["Delete"]'
 
 - files: docs/guides/fleet/rollout.md
   replace:
