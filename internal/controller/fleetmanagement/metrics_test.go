@@ -143,6 +143,7 @@ func TestScrapedMetrics(t *testing.T) {
 		`fleet_resources{kind="Pipeline", ready="Unknown", reason="Pending"} 1`,
 		`fleet_resources{kind="RemoteAttributePolicy", ready="True", reason="Matched"} 1`,
 		`fleet_stack_objects{kind="pipelines"} 7`,
+		`fleet_pipelines_rejected{} 0`,
 	))
 	g.Expect(m.scrape.deletionFailures).To(HaveLen(2), "failures recorded for deleted objects are removed")
 	m.clearDeletionFailure("uid-of-rejected")
