@@ -46,8 +46,8 @@ func (causes Causes) suspectsOf(c *fleetclient.Collector) []string {
 // errorSince returns c's error. If a failed poll has replaced an error that began after the given change, it returns that error, which
 // Alloy never repeats.
 func (causes Causes) errorSince(c *fleetclient.Collector, changed time.Time) string {
-	known, hasFailed := causes.byCollector[c.ID]
-	if hasFailed && !known.since.Before(changed) && hasFailedPoll(c) {
+	known := causes.byCollector[c.ID]
+	if known.reported != "" && !known.since.Before(changed) && hasFailedPoll(c) {
 		return known.reported
 	}
 	return c.State.ConfigError

@@ -69,6 +69,7 @@ type tally struct {
 
 	// obscured counts the collectors that report a failed poll, and stuck counts those of them that never recover.
 	obscured, stuck int32
+	obscuredIDs     []string
 	stuckErrors     errorCounts
 }
 
@@ -85,6 +86,7 @@ func (t *tally) add(c *fleetclient.Collector, s state) {
 		t.applying++
 	case obscured:
 		t.obscured++
+		t.obscuredIDs = append(t.obscuredIDs, c.ID)
 		if t.causes.isStuck(c) {
 			t.stuck++
 			t.stuckErrors.add(c, 0)
@@ -147,6 +149,14 @@ func (t *tally) keepOwnErrors() {
 
 // keepOtherErrors keeps the stored unattributed errors that failed polls have replaced.
 func (t *tally) keepOtherErrors(stored fleetmanagementv1alpha1.PipelineCollectors) {
+	// In a large fleet, some polls have always just failed. They must not keep an error forever.
+	hasObscuredExample := slices.ContainsFunc(stored.UnattributedErrors, func(e fleetmanagementv1alpha1.PipelineError) bool {
+		return slices.Contains(t.obscuredIDs, e.ExampleCollectorID)
+	})
+	if !hasObscuredExample && isTolerated(t.obscured, t.matched) {
+		return
+	}
+
 	kept := t.takeObscured(ptr.Deref(stored.Unattributed, 0) - t.unattributed)
 	t.unattributed += kept
 	if kept == 0 || len(t.others) > 0 {

@@ -99,6 +99,31 @@ func TestAFailedPollIsARejectionOnlyIfItOutlastsLaterPolls(t *testing.T) {
 	g.Expect(countAt(new(Tracker), 76*time.Minute, counts, report(76*time.Minute))).To(Equal(counts), "after a restart")
 }
 
+func TestTheUsualFailedPollsOfALargeFleetDoNotKeepAnUnattributedError(t *testing.T) {
+	g, stored := NewWithT(t), newCounts(199, 0, 0, 1)
+	stored.UnattributedErrors = []fleetmanagementv1alpha1.PipelineError{{Message: vagueError, Collectors: 1, ExampleCollectorID: "0"}}
+	countWithFailedPoll := func(failing int) *fleetmanagementv1alpha1.PipelineCollectors {
+		var collectors []fleetclient.Collector
+		for i := range 200 {
+			collectors = append(collectors, newCollector(fmt.Sprint(i), "APPLIED", "", time.Hour))
+		}
+		collectors[failing].State.Config, collectors[failing].State.ConfigError = "FAILED", failedPoll
+		return countAt(new(Tracker), time.Hour, &stored, collectors...)
+	}
+
+	g.Expect(countWithFailedPoll(0)).To(Equal(&stored), "the collector with the error")
+	g.Expect(countWithFailedPoll(1).UnattributedErrors).To(BeEmpty(), "another collector")
+}
+
+func TestAFailedPollAtStartupIsNoRejectionOfAPipelineWithoutATimestamp(t *testing.T) {
+	pipeline := newPipeline()
+	pipeline.UpdatedAt = time.Time{}
+	collectors := slices.Values([]fleetclient.Collector{newCollector("a", "FAILED", failedPoll, 0)})
+
+	causes := new(Tracker).Causes(changedAt, slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
+	NewWithT(t).Expect(Count(pipeline, collectors, changedAt, causes, nil)).To(HaveValue(Equal(newCounts(0, 1, 0, 0))))
+}
+
 func TestATenantDoesNotReadAnErrorWithSeveralSuspects(t *testing.T) {
 	g, tracker := NewWithT(t), new(Tracker)
 	rejecting := newCollector("a", "FAILED", "open /hunter2: permission denied", 3*time.Minute)
