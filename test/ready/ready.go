@@ -19,6 +19,9 @@ import (
 func Confirm(u *candorv1alpha1.ImageUpdate, now time.Time) {
 	if claimed := judgment.FindClaimed(u); claimed != nil && u.Status.Readiness == nil {
 		claimed.ScanTime = cmp.Or(claimed.ScanTime, metav1.NewTime(now))
-		u.Status.Readiness = judgment.NewReadiness(nil, claimed, judgment.TagCheck{}, now)
+
+		searched := u.DeepCopy() // most fixtures omit the candidates
+		searched.Status.Candidates = []candorv1alpha1.Candidate{*claimed}
+		u.Status.Readiness = judgment.NewReadiness(searched, claimed, judgment.TagCheck{}, now)
 	}
 }

@@ -51,7 +51,7 @@ func TestEachRowMustMatchThePullRequest(t *testing.T) {
 		{"commit", "other", "has not judged its latest commit"},
 		{"base", "production", "base branch has changed"},
 		{"title", "Other", "title was edited"},
-		{"readyUntil", formatTimeIn(-time.Minute), "scan is too old"},
+		{"readyUntil", formatTimeIn(-time.Minute), "not confirmed it recently"},
 		{"readyUntil", "tomorrow", "does not match format"},
 	} {
 		t.Run(c.key, func(t *testing.T) {
@@ -72,7 +72,7 @@ func TestTheTimeZoneDoesNotExtendAClaim(t *testing.T) {
 	// At any time, one of these has daylight saving time.
 	for _, zone := range []string{"EST5EDT,M3.2.0,M11.1.0", "AEST-10AEDT,M10.1.0,M4.1.0"} {
 		f.variables = []string{"TZ=" + zone}
-		f.Expect(f.run(expired)).To(refuse("scan is too old"), zone)
+		f.Expect(f.run(expired)).To(refuse("not confirmed it recently"), zone)
 	}
 }
 

@@ -415,6 +415,13 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=128
 	NewestChartVersion string `json:"newestChartVersion,omitempty"`
 
+	// pinnedRepositories lists the images that the candidate versions of the chart set by digest, so that a moved tag cannot change them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=512
+	PinnedRepositories []string `json:"pinnedRepositories,omitempty"`
+
 	// variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
 	// 3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
 	// +optional

@@ -2426,6 +2426,16 @@ spec:
                       the running tag, or lists fewer than 20 tags, as a pull-through
                       cache does.
                     type: boolean
+                  pinnedRepositories:
+                    description: pinnedRepositories lists the images that the candidate
+                      versions of the chart set by digest, so that a moved tag cannot
+                      change them.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
                       chart's release or source has changed. The format is internal

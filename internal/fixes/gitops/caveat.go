@@ -151,10 +151,10 @@ func (f Facts) branchCaveat() candorv1alpha1.Caveat {
 	}
 }
 
-// titleCaveat ignores the pull requests of other tools, which change their titles themselves. Versions before 0.12.0 stored no
-// title, so any edit that they have seen counts.
+// titleCaveat ignores the pull requests of other tools, which change their titles themselves. If the original title is unknown, any edit
+// counts.
 func (f Facts) titleCaveat() candorv1alpha1.Caveat {
-	if f.Pull == nil || f.isExternal() || f.isOwn() || fault.OneLine(f.Pull.ReadyTitle(), maxTitle) == f.Record.Title {
+	if f.Pull == nil || f.isExternal() || f.isOwn() || TitleOf(f.Pull) == f.Record.Title {
 		return ""
 	}
 	return candorv1alpha1.CaveatRetitled

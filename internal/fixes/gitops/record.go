@@ -5,7 +5,6 @@ package gitops
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -109,6 +108,7 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 	latest := cmp.Or(head.ID, pull.Commit, r.Commit)
 	hasOtherMessage := head.ID != "" && head.ID != r.JudgedCommit && !IsOwnCommit(head.Message, r.Branch)
 	r.Commit = cmp.Or(r.Commit, latest)
+	r.Title = cmp.Or(r.Title, readTitle(pull, head, r.Branch))
 	r.TextHash = cmp.Or(r.TextHash, textHash(pull))
 	hasOtherCommit := r.Commit != latest || hasOtherMessage
 	isEdited := !hasRecordedText(r, pull)
@@ -119,49 +119,6 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 		r.DraftsUnsupported = true
 	}
 	return r
-}
-
-// MayBeUpdated reports whether the only news about Candor's own pull request is a commit, which the server may have made to bring the branch
-// up to date. head is as for ObserveOpen.
-func MayBeUpdated(r Record, pull *forge.PullRequest, head forge.Commit) bool {
-	isOwn := r.Ownership() == candorv1alpha1.OwnPullRequest && r.State == candorv1alpha1.PullRequestOpen
-	hasNewCommit := head.ID != "" && head.ID != r.Commit && head.ID == pull.Commit
-	return isOwn && hasNewCommit && hasRecordedText(r, pull)
-}
-
-// ObserveUpdate accepts a new commit as Candor's own if the pull request still changes only the recorded lines. Closing such a pull request
-// loses no user's work. lines is the result of ListChangedLines.
-func ObserveUpdate(r Record, commit string, lines []string) Record {
-	var recorded []string
-	for line := range strings.SplitSeq(r.Diff, "\n") {
-		isHeader := strings.HasPrefix(line, "--- a/") || strings.HasPrefix(line, "+++ b/") || strings.HasPrefix(line, "@@")
-		if line != "" && !isHeader {
-			recorded = append(recorded, line)
-		}
-	}
-	slices.Sort(recorded)
-
-	if len(lines) > 0 && slices.Equal(slices.Sorted(slices.Values(lines)), recorded) {
-		r.Commit = commit
-		r.JudgedCommit = commit
-	}
-	return r
-}
-
-// ObserveTarget records the base branch that Candor judges, and the title that it gave an open pull request. A user who has chosen another
-// base branch has taken the pull request over.
-func ObserveTarget(r Record, pull *forge.PullRequest, base string) Record {
-	r.JudgedBranch = fault.OneLine(base, maxBranch)
-	r.LeftAlone = r.LeftAlone || isRetargeted(pull, base)
-
-	if r.Title == "" && hasRecordedText(r, pull) {
-		r.Title = fault.OneLine(pull.ReadyTitle(), maxTitle)
-	}
-	return r
-}
-
-func isRetargeted(pull *forge.PullRequest, base string) bool {
-	return pull.Base != "" && pull.Base != base
 }
 
 // ObserveCommit records the latest commit of a pull request that Candor opened. A user's commit ends what Candor knows about its changes.

@@ -46,10 +46,14 @@ func CommitMessage(title, branch string, signOff *forge.Author) string {
 	if signOff != nil {
 		trailers = signOffTrailer(signOff) + "\n" + trailers
 	}
+	return subjectOf(title) + "\n\n" + trailers
+}
+
+func subjectOf(title string) string {
 	if runes := []rune(title); len(runes) > maxLine {
-		title = strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
+		return strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
 	}
-	return title + "\n\n" + trailers
+	return title
 }
 
 func signOffTrailer(author *forge.Author) string {

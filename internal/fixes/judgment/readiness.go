@@ -40,14 +40,24 @@ func FindClaimed(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	return r.Candidate
 }
 
-// IsTagCheckDue reports whether the stored readiness, which can be nil, is old or describes other images or another scan than c's.
-func IsTagCheckDue(stored *candorv1alpha1.Readiness, c *candorv1alpha1.Candidate, now time.Time) bool {
-	if stored == nil || stored.CandidateHash != hashCandidate(c) {
+// IsTagCheckDue reports whether u's stored readiness is missing, old or contradicted, or describes other images or another scan than c's.
+func IsTagCheckDue(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, now time.Time) bool {
+	stored := u.Status.Readiness
+	switch {
+	case stored == nil, stored.CandidateHash != hashCandidate(c):
 		return true
+	case !stored.EndTime.IsZero() && isContradicted(u, c):
+		return true
+	default:
+		age := now.Sub(stored.CheckTime.Time)
+		return age >= TagCheckInterval || age < -TagCheckInterval // a manager with a fast clock has stored it
 	}
+}
 
-	age := now.Sub(stored.CheckTime.Time)
-	return age >= TagCheckInterval || age < -TagCheckInterval // a manager with a fast clock has stored it
+// isContradicted reports whether a later search or scan speaks against c. An offer keeps its verdict until all candidates have new ones.
+func isContradicted(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	i := imageupdate.IndexOf(u, c)
+	return i < 0 || imageupdate.IsRefused(&u.Status.Candidates[i]) || imageupdate.IsTradeOff(&u.Status.Candidates[i])
 }
 
 // TagCheck is what the registry has responded for the tags of a candidate.
@@ -58,14 +68,17 @@ type TagCheck struct {
 	Err error
 }
 
-// NewReadiness returns the value for status.readiness after a check of c's tags. stored can be nil.
-func NewReadiness(stored *candorv1alpha1.Readiness, c *candorv1alpha1.Candidate, check TagCheck, now time.Time) *candorv1alpha1.Readiness {
+// NewReadiness returns the value for u's status.readiness after a check of c's tags.
+func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, check TagCheck, now time.Time) *candorv1alpha1.Readiness {
+	stored := u.Status.Readiness
 	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(now), CandidateHash: hashCandidate(c)}
 	scanEnd := c.ScanTime.Add(ScanLifetime)
 
 	switch {
 	case check.HasMoved:
 		next.Message = "A tag no longer refers to the scanned image."
+	case isContradicted(u, c):
+		next.Message = "The latest search or scan no longer supports this version."
 	case c.ScanTime.IsZero():
 		next.Message = "The image awaits its next scan."
 	case !now.Before(scanEnd):

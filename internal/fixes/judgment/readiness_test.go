@@ -20,7 +20,7 @@ func scannedAgo(age time.Duration) change {
 
 func checked(ago time.Duration, check TagCheck) change {
 	return func(u *update) {
-		u.Status.Readiness = NewReadiness(u.Status.Readiness, candidate(u), check, noon.Add(-ago))
+		u.Status.Readiness = NewReadiness(u, candidate(u), check, noon.Add(-ago))
 	}
 }
 
@@ -85,13 +85,38 @@ func TestReadyIsADatedClaim(t *testing.T) {
 func TestATagIsCheckedOncePerIntervalAndAfterEachScan(t *testing.T) {
 	g := NewWithT(t)
 	u := newUpdate("shop/web", fromCandor, stored, scannedAgo(time.Hour))
-	g.Expect(IsTagCheckDue(nil, candidate(u), noon)).To(BeTrue())
+	g.Expect(IsTagCheckDue(u, candidate(u), noon)).To(BeTrue())
 
 	checked(0, TagCheck{HasMoved: true})(u)
 	for after, isDue := range map[time.Duration]bool{0: false, TagCheckInterval - time.Second: false, TagCheckInterval: true, -time.Hour: true} {
-		g.Expect(IsTagCheckDue(u.Status.Readiness, candidate(u), noon.Add(after))).To(Equal(isDue), "after %s", after)
+		g.Expect(IsTagCheckDue(u, candidate(u), noon.Add(after))).To(Equal(isDue), "after %s", after)
 	}
 
 	scannedAgo(0)(u)
-	g.Expect(IsTagCheckDue(u.Status.Readiness, candidate(u), noon)).To(BeTrue())
+	g.Expect(IsTagCheckDue(u, candidate(u), noon)).To(BeTrue())
+}
+
+func TestAnOfferIsNotReadyOnceItsCandidateHasAnotherResult(t *testing.T) {
+	replaced := func(u *update) { candidate(u).Digest = "b" }
+	for name, test := range map[string]struct {
+		change  change
+		isReady bool
+	}{
+		"a running scan": {unscanned, true},
+		"a failed scan":  {failed, true},
+		"a rejection":    {rejected, false},
+		"a trade-off":    {tradeOff, false},
+		"another image":  {replaced, false},
+	} {
+		g := NewWithT(t)
+		u := newUpdate("shop/web", fromCandor, stored, scannedAgo(time.Hour), checked(0, TagCheck{}))
+		u.Status.SetOffer(candidate(u).DeepCopy())
+
+		test.change(u)
+		g.Expect(IsTagCheckDue(u, FindClaimed(u), noon)).To(Equal(!test.isReady), name)
+
+		u.Status.Readiness = NewReadiness(u, FindClaimed(u), TagCheck{}, noon)
+		g.Expect(ReadRecorded(u).At(noon).Effect == Allow).To(Equal(test.isReady), name)
+		g.Expect(IsTagCheckDue(u, FindClaimed(u), noon)).To(BeFalse(), name)
+	}
 }

@@ -131,3 +131,30 @@ func TestNewRulesReplaceOnlyAPullRequestWhoseCheckHasFailed(t *testing.T) {
 	f.expectStates("closed", "open")
 	f.expectReason(u, "ChecksFailed")
 }
+
+func TestAPullRequestThatAUserHasMadeADraftIsNotReplaced(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Title = "WIP: " + p.Title })
+	f.judge(u, urgent("1.0.6"), better("1.0.5", 0))
+	f.expect(u, day, "PullRequestLeftAlone")
+	f.expectStates("open")
+}
+
+func TestTheOriginalTitleIsKnownAfterARestoreOrAnUpgrade(t *testing.T) {
+	f := newFixture(t)
+	f.edits = newEdits()
+	u := f.openFor(better("1.0.5", 0))
+
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "Another cluster has revised this text." })
+	f.settle(poll, u)
+	f.editStatus(u, func() { u.Status.PullRequest.Title = "" })
+	f.settle(poll, u)
+	f.expectReady(u, 1)
+
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Title += " (do not merge)" })
+	f.editStatus(u, func() { u.Status.PullRequest = nil })
+	f.settle(poll, u)
+	f.expectReason(u, "Retitled")
+}

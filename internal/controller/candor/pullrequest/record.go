@@ -99,7 +99,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 		}
 	case pull.State != forge.Open:
 		c.record = gitops.ObserveEnded(c.update, c.record, pull)
-	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen:
+	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen && !gitops.NeedsTitle(c.record, pull):
 	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull) && !gitops.HasOutdatedObstacle(c.update, pull.Body):
 	default:
 		if err := c.observeBranch(ctx, pull); err != nil {

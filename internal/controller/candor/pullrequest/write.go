@@ -38,7 +38,7 @@ func (c *check) revise(ctx context.Context) error {
 	return c.observe(ctx, pull)
 }
 
-// close closes the open pull request, unless a reviewer has requested changes. The next pull request would lack that objection.
+// close closes the open pull request, unless a user has requested changes or made it a draft. The next one would lack that objection.
 func (c *check) close(ctx context.Context, cause string) error {
 	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
@@ -47,7 +47,7 @@ func (c *check) close(ctx context.Context, cause string) error {
 	switch isBlocked, err := c.git.Repository.HasChangeRequest(ctx, c.record.Number); {
 	case err != nil:
 		return c.git.Explain("read the reviews of the pull request", err)
-	case isBlocked:
+	case isBlocked, gitops.IsHeldAsDraft(c.pull):
 		c.record.LeftAlone = true
 		return nil
 	}
@@ -121,6 +121,9 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 		return c.git.Explain("open the pull request", err)
 	}
 	c.record.Commit = head
+	if c.pull == nil { // the branch can be older than the policy's titlePrefix
+		c.record.Title = gitops.TitleOf(pull)
+	}
 	return c.observe(ctx, pull)
 }
 

@@ -77,6 +77,8 @@ type chartSearch struct {
 	condition metav1.Condition
 	// newest is the value for status.registryCheck.newestChartVersion.
 	newest string
+	// pinned is the value for status.registryCheck.pinnedRepositories.
+	pinned []string
 	// delay is the time until the next search.
 	delay time.Duration
 }
@@ -89,6 +91,10 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 	if err != nil {
 		return s, err
 	}
+	if last := u.Status.RegistryCheck; last != nil { // a failed search keeps the candidates too
+		s.pinned = last.PinnedRepositories
+	}
+
 	attempt := &renderAttempt{Reconciler: r, u: u}
 	found, err := r.findChart(ctx, u, settings, deployment, attempt)
 	if err := attempt.end(); err != nil {
@@ -97,6 +103,7 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 	s.Release = stateOf(deployment.Origin)
 	s.IsGitUnread = attempt.isGitUnread
 	if found != nil {
+		s.pinned = chartupdate.ListPinned(found.Candidates)
 		s.Candidates, err = r.resolveVersions(ctx, u, settings, found)
 	}
 	switch f, isFault := errors.AsType[*fault.Fault](err); {
@@ -130,6 +137,7 @@ func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now ti
 		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
 		u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchChart, now.Add(s.delay))
 		u.Status.RegistryCheck.NewestChartVersion = s.newest
+		u.Status.RegistryCheck.PinnedRepositories = s.pinned
 		u.Status.RegistryCheck.ReleaseHash = s.Release.Declared
 		u.Status.RegistryCheck.RevisionHash = s.Release.Revision
 	case isSetByChart(u):

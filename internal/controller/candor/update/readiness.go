@@ -6,8 +6,11 @@ package update
 import (
 	"context"
 	"errors"
+	"path"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -34,22 +37,17 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 		return nil
 	}
 
-	var check judgment.TagCheck
-	switch {
-	case p.hasSearched && imageupdate.IndexOf(u, claimed) < 0:
-		check.HasMoved = true
-	case p.hasSearched && claimed.Chart != nil: // only that search knows which images the chart sets by digest, whatever their tags refer to
-	case !judgment.IsTagCheckDue(u.Status.Readiness, claimed, now):
+	if !judgment.IsTagCheckDue(u, claimed, now) {
 		p.recheck = lifecycle.Earliest(p.recheck, lifecycle.UntilTime(u.Status.Readiness.CheckTime.Add(judgment.TagCheckInterval), now))
 		return nil
-	default:
-		check = r.checkTags(ctx, p, claimed)
 	}
+
+	check := r.checkTags(ctx, p, claimed)
 	if _, isFault := errors.AsType[*fault.Fault](check.Err); check.Err != nil && !isFault {
 		return check.Err
 	}
 
-	u.Status.Readiness = judgment.NewReadiness(u.Status.Readiness, claimed, check, now)
+	u.Status.Readiness = judgment.NewReadiness(u, claimed, check, now)
 	p.recheck = lifecycle.Earliest(p.recheck, judgment.TagCheckInterval)
 
 	if isNews := check.HasMoved && imageupdate.IndexOf(u, claimed) >= 0; isNews && u.Status.RegistryCheck != nil {
@@ -63,8 +61,9 @@ func (r *Reconciler) checkTags(ctx context.Context, p *progress, c *candorv1alph
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 
+	pinned := ptr.Deref(p.u.Status.RegistryCheck, candorv1alpha1.RegistryCheck{}).PinnedRepositories
 	for _, change := range imageupdate.Changes(p.u.Spec.Image, *c) {
-		if change.To.Tag == "" {
+		if change.To.Tag == "" || slices.Contains(pinned, path.Join(change.To.Registry, change.To.Repository)) {
 			continue
 		}
 
