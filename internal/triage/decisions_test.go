@@ -6,6 +6,7 @@ package triage
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -118,6 +119,46 @@ func TestASuppressedIDNamesTheRulesOfItsTime(t *testing.T) {
 				sources = append(sources, d.Source)
 			}
 			NewWithT(t).Expect(sources).To(mention(test.want))
+		})
+	}
+}
+
+func TestAnIDNamesItsVEXSourceAfterItsFix(t *testing.T) {
+	statement := func(status string, day int, products string) string {
+		return fmt.Sprintf("{vulnerabilityIDs: [A], status: %s, reason: day %d, time: %q, products: [%s]}",
+			status, day, daysFromNoon(day).Format(time.RFC3339), products)
+	}
+	const oldImage = "{image: nginx, digest: 'sha256:old'}"
+
+	for name, test := range map[string]struct {
+		statements []string
+		want       string
+	}{
+		"any version":              {[]string{statement("not_affected", -30, "{image: nginx}")}, "day -30"},
+		"the previous image":       {[]string{statement("not_affected", -30, oldImage)}, "day -30"},
+		"a package that is gone":   {[]string{statement("not_affected", -30, "{packages: [{type: deb, name: xz}]}")}, "day -30"},
+		"a backported fix":         {[]string{statement("fixed", -30, oldImage)}, "day -30"},
+		"a later statement":        {[]string{statement("not_affected", -30, oldImage), statement("fixed", -11, oldImage)}, "day -30"},
+		"the newer of two":         {[]string{statement("not_affected", -25, oldImage), statement("not_affected", -30, oldImage)}, "day -25"},
+		"only the fixed release":   {[]string{statement("fixed", -11, "{image: nginx, digest: 'sha256:new'}")}, ""},
+		"a fix without a version":  {[]string{statement("fixed", -30, "{image: nginx}")}, ""},
+		"an image that is exposed": {[]string{statement("affected", -30, oldImage)}, ""},
+		"another image":            {[]string{statement("not_affected", -30, "{image: redis}")}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sources := vendorVEX()
+			sources[0].Status = fromYAML[candorv1alpha1.VEXSourceStatus]("statements: [" + strings.Join(test.statements, ", ") + "]")
+			p := newFilledPlanner(NewRuleSet(suppression.Resources{VEXSources: sources}))
+			fixed := webFinding(suppressed(-20, unfixed("A")), scanned(-10), withEvidence(nginxImage))
+
+			for _, at := range []time.Time{{}, daysFromNoon(-15).Time} {
+				var decisions []string
+				for _, d := range listDetailsAt(t, p, at, *fixed)[0].Decisions {
+					decisions = append(decisions, d.Reason)
+					NewWithT(t).Expect(d.Source).To(Equal("VEXSource/vendor"))
+				}
+				NewWithT(t).Expect(decisions).To(mention(test.want))
+			}
 		})
 	}
 }

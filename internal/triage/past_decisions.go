@@ -42,6 +42,7 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 		}
 		addMatching(details, existing, at)
 		addMatching(details, existing, at.Add(-maxDowntime))
+		addPastStatements(details, all, at)
 	}
 
 	unreadable, _ := listUnreadable(all, r.Finding)
@@ -82,6 +83,22 @@ func addMatching(details []Detail, rules suppression.Rules, at time.Time) {
 			if decision := newDecision(findings.Entry{}, m); !slices.Contains(owners[i].Decisions, decision) {
 				owners[i].Decisions = append(owners[i].Decisions, decision)
 			}
+		}
+	}
+}
+
+// addPastStatements adds VEXSources to the details that have no Decisions yet. A statement can name a package or a version that the Finding
+// no longer has.
+func addPastStatements(details []Detail, rules suppression.Rules, at time.Time) {
+	for i := range details {
+		d := &details[i]
+		if len(d.Decisions) > 0 {
+			continue
+		}
+
+		entry := suppression.PastEntry{ID: d.ID, IsExploited: d.IsExploited, SuppressionTime: d.SuppressionTime.Time}
+		for _, m := range suppression.MatchPastStatements(rules, d.Finding, entry, at) {
+			d.Decisions = append(d.Decisions, newDecision(findings.Entry{}, m))
 		}
 	}
 }
