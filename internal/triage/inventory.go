@@ -259,9 +259,9 @@ func (c *inventory) PodController(_ context.Context, namespace, name string) (re
 	return reader.ControllerOf(pod), true, nil
 }
 
-// PodFinishTime implements reader.Cluster. A search lists the reports about finished pods too, so an inventory does not keep their times.
-func (*inventory) PodFinishTime(context.Context, string, string) (time.Time, error) {
-	return time.Time{}, nil
+// PodLifetime implements reader.Cluster. A search lists the reports about finished pods too, so an inventory does not keep their times.
+func (*inventory) PodLifetime(context.Context, string, string) (reader.Lifetime, error) {
+	return reader.Lifetime{}, nil
 }
 
 // Exists implements reader.Cluster. A DaemonSet or StatefulSet is known only through its pods.

@@ -230,6 +230,11 @@ type Tracking struct {
 	// +optional
 	FailedBy FailedBy `json:"failedBy,omitempty"`
 
+	// runStartTime is the time when the workload was created. This field is set only for a Job, a Pod or a custom resource that may be
+	// a run. Below the limit of closed Findings, Candor deletes no Finding early without this field.
+	// +optional
+	RunStartTime metav1.Time `json:"runStartTime,omitzero"`
+
 	// end describes how the workload ended. This field is set when the outcome becomes WorkloadGone.
 	// +optional
 	End WorkloadEnd `json:"end,omitzero"`
@@ -274,8 +279,8 @@ type WorkloadEnd struct {
 	// +optional
 	Late bool `json:"late,omitempty"`
 
-	// runDigest is a hash of the entries and Suppressions of a short-lived workload without a fix. Candor keeps only some of the Findings
-	// with the same hash, image repository and owner.
+	// runDigest is a hash of the entries and Suppressions of a workload that ended soon without a fix. Findings with the same hash, image
+	// repository and owner are the first to be deleted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	RunDigest string `json:"runDigest,omitempty"`

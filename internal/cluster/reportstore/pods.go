@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/fields"
@@ -28,12 +27,12 @@ var finishedPods = fields.ParseSelectorOrDie("status.phase!=Pending,status.phase
 // knownPod is what a Cluster remembers about a pod. It is zero for a pod that does not exist.
 type knownPod struct {
 	controller reader.Ref
-	finished   time.Time
+	lifetime   reader.Lifetime
 	exists     bool
 }
 
 func newKnownPod(pod *corev1.Pod) knownPod {
-	return knownPod{controller: reader.ControllerOf(pod), finished: reader.FinishTime(pod), exists: true}
+	return knownPod{controller: reader.ControllerOf(pod), lifetime: reader.LifetimeOf(pod), exists: true}
 }
 
 // PodController implements reader.Cluster.
@@ -42,10 +41,10 @@ func (c *Cluster) PodController(ctx context.Context, namespace, name string) (re
 	return pod.controller, pod.exists, err
 }
 
-// PodFinishTime implements reader.Cluster.
-func (c *Cluster) PodFinishTime(ctx context.Context, namespace, name string) (time.Time, error) {
+// PodLifetime implements reader.Cluster.
+func (c *Cluster) PodLifetime(ctx context.Context, namespace, name string) (reader.Lifetime, error) {
 	pod, err := c.readPod(ctx, namespace, name)
-	return pod.finished, err
+	return pod.lifetime, err
 }
 
 func (c *Cluster) readPod(ctx context.Context, namespace, name string) (knownPod, error) {
@@ -82,7 +81,7 @@ func (c *Cluster) ForgetChangedPod(key types.NamespacedName, hasFinished bool) {
 	if !isKnown {
 		return
 	}
-	if hadFinished := !cached.(knownPod).finished.IsZero(); hadFinished != hasFinished {
+	if hadFinished := !cached.(knownPod).lifetime.Finished.IsZero(); hadFinished != hasFinished {
 		c.lookups.Remove(key)
 	}
 }

@@ -226,8 +226,8 @@ func (c *fakeCluster) PodController(_ context.Context, _, name string) (reader.R
 	return reader.ControllerOf(&pod), exists, nil
 }
 
-func (c *fakeCluster) PodFinishTime(_ context.Context, _, name string) (time.Time, error) {
-	return reader.FinishTime(new(c.pods[name])), nil
+func (c *fakeCluster) PodLifetime(_ context.Context, _, name string) (reader.Lifetime, error) {
+	return reader.LifetimeOf(new(c.pods[name])), nil
 }
 
 func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string, resource reader.Ref) (reports []findings.Report, _ error) {

@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
@@ -55,6 +56,13 @@ func changeTime(f *candorv1alpha1.Finding, reason candorv1alpha1.EndReason, now 
 	return verified.LastTransitionTime.Time
 }
 
+// trackStart sets Tracking.RunStartTime in a new Finding. The workload's age cannot be read once it has been deleted.
+func trackStart(next *candorv1alpha1.FindingSpec, created time.Time) {
+	if history.MayBeRun(reader.Ref{Kind: next.Source.Kind, Name: next.Source.Name}) {
+		next.Tracking.RunStartTime = metav1.NewTime(created)
+	}
+}
+
 // trackEnd sets next.Tracking.End. The history must already have its new value. reason is empty unless the workload has just ended, and
 // whole is the Suppression of the whole Finding, or nil.
 func trackEnd(next, previous *candorv1alpha1.FindingSpec, reason candorv1alpha1.EndReason, whole *suppression.Rule) {
@@ -69,7 +77,7 @@ func trackEnd(next, previous *candorv1alpha1.FindingSpec, reason candorv1alpha1.
 
 	end := &next.Tracking.End
 	end.Late = end.Late || wasOverlooked(previous, reason) || reason == candorv1alpha1.EndFinished
-	if next.History == previous.History || !history.IsRun(next) {
+	if next.History == previous.History || !history.EndedSoon(next) {
 		return
 	}
 

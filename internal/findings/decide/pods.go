@@ -119,7 +119,7 @@ func (s *step) canHaveOldPods() bool {
 	if s.Report != nil {
 		return true
 	}
-	if history.IsRun(s.spec) && s.Now.Sub(s.spec.History.ChangeTime.Time) > maxRecheck { // each start would read every deleted preview
+	if history.EndedSoon(s.spec) && s.Now.Sub(s.spec.History.ChangeTime.Time) > maxRecheck { // each start would read every deleted preview
 		return false
 	}
 	return s.ID.Kind == "StatefulSet" || s.ID.Kind == "DaemonSet"

@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
@@ -189,4 +191,44 @@ func TestAnOwnerThatStartsAnotherJobKeepsItsDeadline(t *testing.T) {
 	c.advance(30 * day)
 	g.Expect(c.outcome()).To(Equal("StillPresent CVE-1"), "one of the Jobs has not finished")
 	g.Expect(c.item("CVE-1").FirstSeenTime).To(Equal(firstSeen))
+}
+
+func TestTheAgeOfTheWorkloadDecidesWhetherItWasARun(t *testing.T) {
+	for name, test := range map[string]struct {
+		kind, name string
+		podAges    []time.Duration
+		isRun      bool
+	}{
+		"a TaskRun":                  {"TaskRun", "build-7", []time.Duration{time.Minute}, true},
+		"an old Pod with a new flaw": {"TaskRun", "build-7", []time.Duration{400 * day}, false},
+		"an old and a new Pod":       {"Workflow", "build-7", []time.Duration{time.Minute, 9 * day}, false},
+		"a chosen name":              {"TaskRun", "build", []time.Duration{time.Minute}, false},
+		"a database with a new Pod":  {"Cluster", "pg-16", []time.Duration{time.Minute}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newWorkload(t, test.kind)
+			c.name = test.name
+			c.state = reader.WorkloadUnknown
+			for i, age := range test.podAges {
+				c.runPod(i, "1")
+				name := fmt.Sprint(c.name, "-", i)
+				pod := c.pods[name]
+				pod.CreationTimestamp = metav1.NewTime(c.now.Add(-age))
+				c.pods[name] = pod
+				c.reports[reader.Ref{Kind: reader.PodKind, Name: name}] = latest("1")
+			}
+			c.reports[reader.Ref{Kind: reader.PodKind, Name: c.name + "-0"}] = latest("1", "CVE-1")
+			c.reconcile()
+
+			g := NewWithT(t)
+			g.Expect(c.writesDuring(c.restart)).To(BeZero())
+
+			clear(c.pods)
+			clear(c.reports)
+			c.reconcile()
+			c.advance(day)
+			g.Expect(c.outcome()).To(Equal("WorkloadGone"))
+			g.Expect(history.IsRun(&c.finding.Spec)).To(Equal(test.isRun))
+		})
+	}
 }

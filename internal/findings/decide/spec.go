@@ -118,6 +118,7 @@ func (s *step) setEvidence(next *candorv1alpha1.Finding, v verdict) {
 		replaces, err := s.Lookup.Replaces()
 		s.lookedUp(err)
 		next.Spec.Replaces = replaces
+		trackStart(&next.Spec, s.CreationTime())
 	}
 	if s.spec.History != nil {
 		return

@@ -7,22 +7,46 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 const (
-	// maxRunTime is the longest life of a workload that counts as a run, such as a preview. CI often keeps its runs for a week.
+	// maxRunTime is the longest life of a workload that counts as a run. CI often keeps its runs for a week.
 	maxRunTime = 8 * 24 * time.Hour
 	// maxJoinedAbsence is the longest time for which an ID's earlier states omit the runs of a workload. Every month is longer.
 	maxJoinedAbsence = 27 * 24 * time.Hour
 )
 
-// IsRun reports whether a Finding is about short-lived work that has ended. It does not need the IDs in the history.
+var (
+	// runKind matches Pods, and the kinds that are named for work that runs once, such as a TaskRun or a PyTorchJob. Candor may not read a
+	// custom resource, and young Pods do not show that their owner is young: a database replaces its Pods too.
+	runKind = regexp.MustCompile(`^(Pod|JobSet|SparkApplication|EphemeralRunner)$|(Job|Run|Build|Workflow)$`)
+	// generatedName matches a name with a number, a hash, or the suffix that the API server generates. A single digit in a word, as in
+	// s3-backup, is not enough.
+	generatedName = regexp.MustCompile(`(^|-)\d+(-|$)|\d[a-z]*\d|[bcdfghjklmnpqrstvwxz2456789]{5}(-|$)`)
+)
+
+// MayBeRun reports whether a workload's kind and name suggest that it runs once, and never returns.
+func MayBeRun(workload reader.Ref) bool {
+	return runKind.MatchString(workload.Kind) && !reader.StartsFurtherJobs(workload.Kind) && generatedName.MatchString(workload.Name)
+}
+
+// IsRun reports whether a Finding is about a workload that has ended, and is known to have been short-lived. It does not need the IDs in the
+// history.
 func IsRun(spec *candorv1alpha1.FindingSpec) bool {
+	start := spec.Tracking.RunStartTime
+	return EndedSoon(spec) && !start.IsZero() && spec.History.ChangeTime.Sub(start.Time) <= maxRunTime
+}
+
+// EndedSoon reports whether a workload has finished, or has ended soon after its Finding began. That workload can be of any age, so the
+// result is no reason to delete a Finding.
+func EndedSoon(spec *candorv1alpha1.FindingSpec) bool {
 	end := spec.Tracking.End
 	switch {
 	case spec.Observed != candorv1alpha1.OutcomeWorkloadGone, spec.History == nil, spec.Evidence == nil:

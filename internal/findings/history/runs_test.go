@@ -4,6 +4,7 @@
 package history
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 func TestAHookKeepsARunInEveryMonthWithoutReachingTheLimitOfStates(t *testing.T) {
@@ -59,4 +61,64 @@ func TestRunsHaveTheSameDigestIfOnlyTheirDatesDiffer(t *testing.T) {
 	g.Expect(digestWith("", func(c *group) { c.Exploited = true })).NotTo(Equal(plain))
 	g.Expect(digestWith("accepted", func(*group) {})).NotTo(Equal(plain))
 	g.Expect(digestWith("", func(c *group) { c.Outcome = candorv1alpha1.OutcomeResolved })).To(BeEmpty())
+}
+
+func TestOnlyWorkWithAGeneratedOrNumberedNameMayBeARun(t *testing.T) {
+	for workload, want := range map[string]bool{
+		"Job/migrate-41":                    true,
+		"Job/migrate-x7kqp":                 true,
+		"Job/migrate-a1b2c3d":               true,
+		"Pod/runner-project-1-concurrent-0": true,
+		"TaskRun/release-xkqpw-build":       true,
+		"Workflow/report-1767225600":        true,
+		"PyTorchJob/train-3":                true,
+		"Job/migrate":                       false,
+		"Job/s3-backup":                     false,
+		"Job/k8s-oauth2-setup":              false,
+		"Pod/jupyter-alice":                 false,
+		"TaskRun/nightly":                   false,
+		"Cluster/pg-16":                     false,
+		"StrimziPodSet/kafka-2":             false,
+		"StatefulSet/shard-0":               false,
+		"Deployment/preview-123":            false,
+		"CronJob/report-2":                  false,
+		"ScaledJob/consumer-2":              false,
+	} {
+		kind, name, _ := strings.Cut(workload, "/")
+		NewWithT(t).Expect(MayBeRun(reader.Ref{Kind: kind, Name: name})).To(Equal(want), workload)
+	}
+}
+
+func TestAProofFixesOnlyAnIDThatWasClosedWithoutAFix(t *testing.T) {
+	deleted := scanOf()
+	deleted.Close = func(item Item) Item {
+		item.Outcome = candorv1alpha1.OutcomeWorkloadGone
+		return item
+	}
+	reported := scanOf("A:HIGH")
+
+	for name, test := range map[string]struct {
+		scans []Scan
+		want  []string
+		fixes int
+	}{
+		"closed without a fix": {[]Scan{reported, deleted, scanOf()}, []string{"A HIGH 0 New@0 Resolved@20"}, 1},
+		"already fixed":        {[]Scan{reported, scanOf(), scanOf()}, []string{"A HIGH 0 New@0 Resolved@10"}, 0},
+		"reported again":       {[]Scan{reported, deleted, reported}, []string{"A HIGH 0 Returned@20"}, 0},
+		"never reported": {
+			[]Scan{scanOf("B:HIGH"), deleted, scanOf()}, []string{"B HIGH 0 New@0 WorkloadGone@10"}, 0,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			test.scans[2].Fixed = []string{"A"}
+			var result Result
+			for i, scan := range test.scans {
+				result = Update(result.History, scan, onDay(10*i))
+			}
+
+			g := NewWithT(t)
+			g.Expect(describe(result.History)).To(Equal(test.want))
+			g.Expect(result.Fixed).To(HaveLen(test.fixes))
+		})
+	}
 }

@@ -18,7 +18,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -32,8 +31,8 @@ type Cluster interface {
 	Owned(ctx context.Context, namespace string, owner Ref) ([]Object, error)
 	// PodController returns ControllerOf a pod. The boolean is false if the pod does not exist.
 	PodController(ctx context.Context, namespace, pod string) (Ref, bool, error)
-	// PodFinishTime returns the FinishTime of a pod, or the zero time if the pod does not exist.
-	PodFinishTime(ctx context.Context, namespace, pod string) (time.Time, error)
+	// PodLifetime returns LifetimeOf a pod, or the zero value if the pod does not exist.
+	PodLifetime(ctx context.Context, namespace, pod string) (Lifetime, error)
 	// Exists reports whether a workload of one of the findings.WorkloadKinds is known to exist.
 	Exists(ctx context.Context, namespace string, workload Ref) (bool, error)
 	// LacksContainer reports whether a resource's pod template is known not to have the container.
@@ -76,8 +75,7 @@ type View struct {
 	running []Ref
 	// controllers holds the workload and all of its revisions, mapped to whether they count.
 	controllers map[Ref]bool
-	// finished is the time when the workload stopped for good, or zero.
-	finished time.Time
+	lifetime    Lifetime
 }
 
 // Gap is a reason why the absence of an entry from the reports does not prove that the problem was fixed.
@@ -286,7 +284,7 @@ func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.
 	// Pod names can be random, and must not decide which repository the Finding names.
 	slices.SortStableFunc(v.parts[first:], func(a, b findings.Report) int { return cmp.Compare(a.Artifact.Repository, b.Artifact.Repository) })
 
-	v.finished, err = r.readFinishTime(ctx, v, revisions, existing)
+	v.lifetime, err = r.readLifetime(ctx, v, revisions, existing)
 	return err
 }
 

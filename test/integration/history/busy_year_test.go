@@ -73,6 +73,7 @@ func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
 			c.flaws["git"] = c.flaws["git"][:1]
 		}
 
+		c.playServers(today)
 		c.remove(c.start("Job", "hook", "hook"))
 		c.runPipeline("git")
 		c.runPipeline("git")
@@ -95,6 +96,7 @@ func TestAYearOfRunsLeavesTheFixesInTheRecord(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(c.finishAudit()).To(BeEmpty())
 	g.Expect(c.counts).To(And(HaveKey("exported Fixed"), HaveKey("exported fix of a hook"), HaveKey("crash")))
+	g.Expect(c.counts).To(And(HaveKey("exported fix of a server"), HaveKey("return without the fix")))
 	for _, f := range list[*candorv1alpha1.Finding](c.api.stored) {
 		if strings.HasPrefix(f.Name, runPrefix) {
 			g.Expect(verify.HasEnded(f.Status.VerificationOutcome)).To(BeTrue(), f.Name)

@@ -35,6 +35,8 @@ const (
 type ciSystem struct {
 	*simulation
 	runs []*ciRun
+	// servers share the namespace with the runs.
+	servers []*server
 	// flaws has the vulnerabilities in the current image of each repository. No two repositories share one.
 	flaws map[string][]string
 	// firstRuns and fixes have the time when each vulnerability first ran, and when a hook first ran without it.
@@ -66,7 +68,8 @@ func (s *simulation) enqueueForCI(f *candorv1alpha1.Finding, isStatus bool) {
 	if !verify.IsOpen(f.Spec.Observed) {
 		s.enqueue(f.Namespace, time.Minute)
 	}
-	if !isStatus && strings.HasPrefix(f.Name, runPrefix) {
+	isUnwatched := strings.HasPrefix(f.Name, runPrefix) || strings.HasPrefix(f.Name, serverPrefix)
+	if !isStatus && isUnwatched {
 		s.enqueue(findings.IdentityOf(f), 0)
 		s.enqueue(client.ObjectKeyFromObject(f), 0)
 	}
@@ -76,12 +79,12 @@ func (s *simulation) enqueueForCI(f *candorv1alpha1.Finding, isStatus bool) {
 func (c *ciSystem) start(kind, name string, repositories ...string) *ciRun {
 	r := &ciRun{workload: reader.Ref{Kind: kind, Name: runPrefix + name}, start: c.clock.Now(), end: forever}
 	c.runs = append(c.runs, r)
-	metadata := metav1.ObjectMeta{Namespace: ciNamespace, Name: r.workload.Name}
+	metadata := metav1.ObjectMeta{Namespace: ciNamespace, Name: r.workload.Name, CreationTimestamp: metav1.NewTime(r.start)}
 	c.api.stored.put(&metav1.PartialObjectMetadata{ObjectMeta: metadata})
 
 	scanned := kind
 	if kind == "Job" {
-		c.putJob(reader.Object{Ref: r.workload, HasReplicas: true})
+		c.putJob(reader.Object{Ref: r.workload, Created: r.start, HasReplicas: true})
 	} else {
 		scanned = reader.PodKind
 		metadata.OwnerReferences = []metav1.OwnerReference{{Kind: kind, Name: r.workload.Name, Controller: new(true)}}
@@ -143,7 +146,7 @@ func (c *ciSystem) notice(r *ciRun) {
 func (c *ciSystem) finish(r *ciRun) {
 	r.end = c.clock.Now()
 	if r.workload.Kind == "Job" {
-		c.putJob(reader.Object{Ref: r.workload, Finished: r.end})
+		c.putJob(reader.Object{Ref: r.workload, Created: r.start, Finished: r.end})
 	} else {
 		c.finishPod(r)
 	}

@@ -151,12 +151,16 @@ func (s *simulation) compareExport(e pendingExport) {
 	must(0, export.WriteCSV(&text))
 	table := must(csv.NewReader(strings.NewReader(text.String())).ReadAll())
 	missing := sets.KeySet(e.rows)
-	var runs []row
+	var runs, servers []row
 	for _, cells := range table[1:] {
 		cell := func(column string) string { return cells[slices.Index(table[0], column)] }
 		exported := parseRow(cell)
 		if strings.Contains(exported.workload, "/"+runPrefix) {
 			runs = append(runs, exported)
+			continue
+		}
+		if strings.Contains(exported.workload, "/"+serverPrefix) {
+			servers = append(servers, exported)
 			continue
 		}
 		if !missing.Has(exported) {
@@ -178,6 +182,7 @@ func (s *simulation) compareExport(e pendingExport) {
 	}
 	if s.ci != nil {
 		s.ci.compareRuns(runs, e.period, differ)
+		s.ci.compareServers(servers, e.period, differ)
 	}
 }
 

@@ -21,7 +21,10 @@ import (
 type worth int
 
 const (
+	// repeatedRun is the only worth that is deleted below the limit, and whose deletion is no loss.
 	repeatedRun worth = iota
+	// repeatedWorkload is for a repeat that is not known to be a run.
+	repeatedWorkload
 	unfixed
 	// passesOnDeadlines is for the last Finding of an image repository, while the next run would inherit from it.
 	passesOnDeadlines
@@ -54,7 +57,7 @@ func selectExcess(list []*candorv1alpha1.Finding, limit int, repeatRetention tim
 
 		var remaining []*candorv1alpha1.Finding
 		for _, f := range closed {
-			if worths[f] == repeatedRun && !staysBelowLimit(f) {
+			if worths[f] == repeatedRun {
 				left := lastChange(f).Add(repeatRetention).Sub(now)
 				e.add(f, repeatedRun, left)
 				if left <= 0 {
@@ -107,8 +110,10 @@ func rate(closed []*candorv1alpha1.Finding, now time.Time) map[*candorv1alpha1.F
 		isInheritable := repository != "" && now.Sub(lastChange(f)) <= history.ReturnWindow
 
 		switch {
-		case repeats.Has(f):
+		case repeats.Has(f) && history.IsRun(&f.Spec):
 			worths[f] = repeatedRun
+		case repeats.Has(f):
+			worths[f] = repeatedWorkload
 		case hasFix(f):
 			worths[f] = fixed
 		case isInheritable && !passedOn.Has(lineage):

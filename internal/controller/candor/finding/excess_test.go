@@ -33,7 +33,10 @@ func newRun(name string, ago time.Duration, changes ...change) *candorv1alpha1.F
 			Observed: candorv1alpha1.OutcomeWorkloadGone,
 			Evidence: &candorv1alpha1.Evidence{Digest: "entries", Artifact: candorv1alpha1.Artifact{Repository: "ci/git"}},
 			History:  &candorv1alpha1.History{StartTime: metav1.NewTime(end.Add(-10 * time.Minute)), ChangeTime: end},
-			Tracking: candorv1alpha1.Tracking{End: candorv1alpha1.WorkloadEnd{Reason: candorv1alpha1.EndNoPods, RunDigest: "history"}},
+			Tracking: candorv1alpha1.Tracking{
+				RunStartTime: metav1.NewTime(end.Add(-10 * time.Minute)),
+				End:          candorv1alpha1.WorkloadEnd{Reason: candorv1alpha1.EndNoPods, RunDigest: "history"},
+			},
 		},
 		Status: candorv1alpha1.FindingStatus{VerificationOutcome: candorv1alpha1.OutcomeWorkloadGone, LastChangeTime: end},
 	}
@@ -45,6 +48,8 @@ func newRun(name string, ago time.Duration, changes ...change) *candorv1alpha1.F
 }
 
 func endedBeforeUpgrade(f *candorv1alpha1.Finding) { f.Spec.Tracking = candorv1alpha1.Tracking{} }
+
+func notKnownAsRun(f *candorv1alpha1.Finding) { f.Spec.Tracking.RunStartTime = metav1.Time{} }
 
 func withFix(f *candorv1alpha1.Finding) {
 	f.Spec.Tracking.End.RunDigest = ""
@@ -84,10 +89,10 @@ func TestARunIsDeletedBelowTheLimitOnlyIfOthersStandForIt(t *testing.T) {
 		},
 		"Suppression": func(f *candorv1alpha1.Finding) { f.Spec.Evidence.SuppressedBy = []string{f.Spec.Source.Name} },
 		"hook":        func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 },
-		"chosen name": func(f *candorv1alpha1.Finding) { f.Spec.Source.Kind = "Job" },
+		"no run":      notKnownAsRun,
 		"event":       func(f *candorv1alpha1.Finding) { f.Spec.Evidence.Events = 1 },
 		"signal":      func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = findings.ProviderWebhook },
-		"long life":   func(f *candorv1alpha1.Finding) { f.Spec.History.StartTime.Time = today.Add(-30 * day) },
+		"long life":   func(f *candorv1alpha1.Finding) { f.Spec.Tracking.RunStartTime.Time = today.Add(-30 * day) },
 		"just ended":  func(f *candorv1alpha1.Finding) { f.Status.LastChangeTime.Time = today.Add(-2 * time.Hour) },
 	} {
 		g.Expect(deletedWith(differ)).To(BeEmpty(), name)
@@ -96,11 +101,14 @@ func TestARunIsDeletedBelowTheLimitOnlyIfOthersStandForIt(t *testing.T) {
 
 func TestTheLimitDeletesRepeatedRunsFirstAndFixesLast(t *testing.T) {
 	list := []*candorv1alpha1.Finding{
+		newRun("repeated-run", 3*time.Hour),
 		newRun("repeat", 2*day, endedBeforeUpgrade),
+		newRun("first-run", 4*day),
 		newRun("first", 3*day, endedBeforeUpgrade),
 		newRun("different", 2*day, withOwnEntries),
-		newRun("weekly", 6*day, withOwnImage),
 		newRun("last", day, endedBeforeUpgrade),
+		newRun("weekly", 6*day, withOwnImage),
+		newRun("last-run", 2*time.Hour),
 		newRun("old-fix", 90*day, withFix),
 		newRun("new-fix", 80*day, withFix),
 	}
@@ -111,6 +119,11 @@ func TestTheLimitDeletesRepeatedRunsFirstAndFixesLast(t *testing.T) {
 		g.Expect(namesOf(deleted.all())).To(Equal(namesOf(list[:n])))
 		g.Expect(lostUntil(deleted, today).Time.IsZero()).To(Equal(n <= 1), "only a repeated run is no loss")
 	}
+}
+
+func TestAWorkloadThatResemblesARunDoesNotStandForOne(t *testing.T) {
+	list := []*candorv1alpha1.Finding{newRun("a", 4*day, notKnownAsRun), newRun("b", 3*day), newRun("c", 2*day, notKnownAsRun)}
+	NewWithT(t).Expect(selectExcess(list, 1000, repeatRetention, today).all()).To(BeEmpty())
 }
 
 func TestABurstOfRunsEvictsNoFix(t *testing.T) {

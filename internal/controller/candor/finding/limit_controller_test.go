@@ -10,6 +10,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -44,6 +47,49 @@ func TestOneClosedFindingAMinuteIsBounded(t *testing.T) {
 			g.Expect(isRechecked).To(Equal(len(excess) > 0 && test.kept > test.limit))
 			for _, f := range excess {
 				g.Expect(now.Sub(f.Status.LastChangeTime.Time).Minutes()).To(BeNumerically(">=", test.kept))
+			}
+		})
+	}
+}
+
+func TestALossIsRecordedInTheNewestRemainingFinding(t *testing.T) {
+	type list = []*candorv1alpha1.Finding
+	old := newRun("old", 3*day)
+	middle := newRun("middle", 2*day)
+	newest := newRun("newest", day)
+	all := list{old, middle, newest}
+
+	for name, test := range map[string]struct {
+		deleted excess
+		want    map[string]int64
+	}{
+		"nothing is deleted": {},
+		"a repeated run":     {deleted: excess{repeats: list{middle}}},
+		"a loss":             {excess{losses: list{old}}, map[string]int64{"newest": endOf(old).Unix()}},
+		"the newest is lost": {excess{losses: list{newest}}, map[string]int64{"middle": endOf(newest).Unix()}},
+		"nothing remains":    {deleted: excess{losses: all}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			scheme := runtime.NewScheme()
+			g.Expect(candorv1alpha1.AddToScheme(scheme)).To(Succeed())
+			builder := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&candorv1alpha1.Finding{})
+			for _, f := range all {
+				f.ResourceVersion = "1"
+				builder.WithObjects(f.DeepCopy())
+			}
+
+			r := &LimitReconciler{Client: builder.Build(), Clock: clocktesting.NewFakeClock(today)}
+			g.Expect(r.recordEviction(t.Context(), all, test.deleted)).To(Succeed())
+
+			var stored candorv1alpha1.FindingList
+			g.Expect(r.Client.List(t.Context(), &stored)).To(Succeed())
+			for _, f := range stored.Items {
+				var recorded int64
+				if f.Status.Retention != nil {
+					recorded = f.Status.Retention.EvictedUntilTime.Unix()
+				}
+				g.Expect(recorded).To(Equal(test.want[f.Spec.Source.Name]), f.Name)
 			}
 		})
 	}

@@ -5,7 +5,6 @@ package finding
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -16,7 +15,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // maxRunGap is the longest time for which the remaining Findings omit repeated runs. Any longer period in which such a run took place
@@ -29,6 +27,8 @@ type runKey struct {
 	entries, history            string
 	suppressedBy                string
 	isSuppressed                bool
+	// isRun keeps the runs apart from the workloads that only resemble them, and can return.
+	isRun bool
 }
 
 // runKeyOf returns false if no other Finding can stand for f.
@@ -36,7 +36,7 @@ func runKeyOf(f *candorv1alpha1.Finding) (runKey, bool) {
 	evidence := f.Spec.Evidence
 	end := f.Spec.Tracking.End
 	switch {
-	case !history.IsRun(&f.Spec), f.Status.VerificationOutcome != f.Spec.Observed:
+	case !history.EndedSoon(&f.Spec), f.Status.VerificationOutcome != f.Spec.Observed:
 		return runKey{}, false
 	case f.Status.TimesRecurred > 0: // a hook returns under the same name, and needs its own record
 		return runKey{}, false
@@ -56,27 +56,16 @@ func runKeyOf(f *candorv1alpha1.Finding) (runKey, bool) {
 		history:      end.RunDigest,
 		suppressedBy: strings.Join(evidence.SuppressedBy, " "),
 		isSuppressed: meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed),
+		isRun:        history.IsRun(&f.Spec),
 	}, true
 }
 
-// generatedName matches a name with a number, or with the suffix that the API server generates.
-var generatedName = regexp.MustCompile(`\d|[bcdfghjklmnpqrstvwxz]{5}$`)
-
-// staysBelowLimit reports whether only the limit deletes a repeated run. Earlier versions promised to keep the runs that they ended. A
-// workload with a chosen name, such as one of a chart's hooks, can return with a fix.
-func staysBelowLimit(run *candorv1alpha1.Finding) bool {
-	source := run.Spec.Source
-	_, isBuiltIn := findings.WorkloadKinds[source.Kind]
-	mayReturn := isBuiltIn && source.Kind != reader.PodKind && !generatedName.MatchString(source.Name)
-	return mayReturn || run.Spec.Tracking.End.RunDigest == ""
-}
-
-// findRepeats returns the runs that the record does not need. Of equal runs, it needs the first, the last, from which the next run inherits
-// its deadlines, and one after each maxRunGap.
+// findRepeats returns the Findings that add only a name and dates to an export. Of equal ones, the record needs the first, the last, from
+// which the next run inherits its deadlines, and one after each maxRunGap.
 func findRepeats(list []*candorv1alpha1.Finding) sets.Set[*candorv1alpha1.Finding] {
 	byKey := map[runKey][]*candorv1alpha1.Finding{}
 	for _, f := range list {
-		if key, isRun := runKeyOf(f); isRun {
+		if key, canRepeat := runKeyOf(f); canRepeat {
 			byKey[key] = append(byKey[key], f)
 		}
 	}
