@@ -70,13 +70,13 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 	return m, true
 }
 
-// wasShortLived reports whether f is about a deleted Pod or Job, about work that stopped long ago, or about a workload that came and
+// wasShortLived reports whether f is about a run, a deleted Pod or Job, work that stopped long ago, or a workload that came and
 // went since the last daily message.
 func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
 	if f.Spec.Observed != candorv1alpha1.OutcomeWorkloadGone {
 		return false
 	}
-	if f.Spec.Tracking.End.Late {
+	if f.Spec.Tracking.End.Late || history.IsRun(&f.Spec) {
 		return true
 	}
 	dayStart := later(c.status.LastDigestTime.Time, f.Status.LastChangeTime.Add(-dailyInterval))

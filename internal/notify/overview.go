@@ -71,7 +71,8 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	}
 	ready := o.updates.ListReady(c.selectsProposal)
 	o.PullRequests, o.ShortLived, o.Scans = len(ready), c.countShortLived(list, since), c.countScans(list)
-	m.Digest, m.Overview, m.Steps = c.buildDigest(list, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
+	lasting := slices.DeleteFunc(slices.Clone(list), c.wasShortLived) // the changes of the others are no reason for a message
+	m.Digest, m.Overview, m.Steps = c.buildDigest(lasting, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
 	for _, u := range ready {
 		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
 		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, isListed) {

@@ -228,6 +228,40 @@ func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
 	}
 }
 
+func TestTheEndOfShortLivedWorkloadsIsNoReasonForADigest(t *testing.T) {
+	for name, test := range map[string]struct {
+		kind            string
+		lifetime        time.Duration
+		isRun, isListed bool
+	}{
+		"a workload that came and went": {kind: "Deployment", lifetime: time.Hour},
+		"a Job of two days":             {kind: "Job", lifetime: 2 * day},
+		"a run of two days":             {kind: "TaskRun", lifetime: 2 * day, isRun: true},
+		"a database of two days":        {kind: "Cluster", lifetime: 2 * day, isListed: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScanner(t, sinkserver.Slack)
+			s.target.DigestInterval = day
+			s.deliverAfter(time.Hour)
+
+			f := s.finding("build")
+			f.Spec.Source.Kind = test.kind
+			if test.isRun {
+				f.Spec.Tracking.RunStartTime = s.time()
+			}
+			s.scan("build", backlog)
+			s.deliver()
+			s.deliverAfter(test.lifetime)
+			s.remove("build")
+			s.deliver()
+
+			before := len(s.bodies)
+			s.deliverAfter(day)
+			s.Expect(len(s.bodies) > before).To(Equal(test.isListed), s.lastText())
+		})
+	}
+}
+
 func TestAFailedSummaryDoesNotWaitForTheFirstScanAgain(t *testing.T) {
 	for waited, messages := range map[time.Duration]int{time.Minute: 0, maxFirstReport: 1} {
 		s := newChannel(t, []string{backlog}, waitingFor(waited))
