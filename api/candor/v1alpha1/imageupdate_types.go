@@ -658,6 +658,13 @@ type ImageUpdateStatus struct {
 	// +kubebuilder:validation:MaxItems=9
 	Candidates []Candidate `json:"candidates,omitempty"`
 
+	// endedTags lists the releases beyond the policy's scope whose series has ended, judging by their build dates. Candor does not name them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=128
+	EndedTags []string `json:"endedTags,omitempty"`
+
 	// searchedScope is the widest scope in which a search has succeeded: Patch or Minor. A digest that a later search in this scope finds is
 	// new, whatever its build date.
 	// +optional

@@ -1577,6 +1577,11 @@ func (in *ImageUpdateStatus) DeepCopyInto(out *ImageUpdateStatus) {
 			(*in)[i].DeepCopyInto(&(*out)[i])
 		}
 	}
+	if in.EndedTags != nil {
+		in, out := &in.EndedTags, &out.EndedTags
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Origin != nil {
 		in, out := &in.Origin, &out.Origin
 		*out = new(Origin)
@@ -2746,6 +2751,7 @@ func (in *Tracking) DeepCopyInto(out *Tracking) {
 		*out = make([]RenamedID, len(*in))
 		copy(*out, *in)
 	}
+	in.RunStartTime.DeepCopyInto(&out.RunStartTime)
 	out.End = in.End
 }
 

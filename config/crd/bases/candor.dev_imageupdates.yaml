@@ -1107,6 +1107,16 @@ spec:
                     maxLength: 253
                     type: string
                 type: object
+              endedTags:
+                description: endedTags lists the releases beyond the policy's scope
+                  whose series has ended, judging by their build dates. Candor does
+                  not name them.
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               notifiedDigests:
                 additionalProperties:
                   type: string

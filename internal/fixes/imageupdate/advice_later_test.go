@@ -118,10 +118,12 @@ func TestTheNearerOfTwoLaterMinorVersionsWinsATieUnlessTheOtherIsOnOffer(t *test
 func TestAnOpenPullRequestDoesNotHideTheNewestRelease(t *testing.T) {
 	u := runningTag("1.0.0", "1.0.1", "1.0.2", "1.1.0", "1.4.0", "1.3.0")
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: "1.0.1"}
-	scanned := scanReleases(u, map[string]string{"1.0.1": withExploit, "1.0.2": withExploit, "1.1.0": withExploit, "1.4.0": withRoutine})
+	scanned := scanReleases(u, map[string]string{
+		"1.0.1": withExploit, "1.0.2": withExploit, "1.1.0": withExploit, "1.3.0": withExploit, "1.4.0": withRoutine,
+	})
 
 	g := NewWithT(t)
-	g.Expect(scanned).To(HaveExactElements("1.0.1", "1.0.2", "1.1.0", "1.4.0"))
+	g.Expect(scanned).To(HaveExactElements("1.0.1", "1.0.2", "1.1.0", "1.4.0", "1.3.0"))
 	g.Expect(u.Status.Proposal).To(HaveField("Tag", "1.4.0"))
 }
 

@@ -22,6 +22,8 @@ type Sighting struct {
 	Earlier []candorv1alpha1.Candidate
 	// Others holds the ImageUpdates of the cluster. A merge leads to a new ImageUpdate, which must not end the wait of a later version.
 	Others []candorv1alpha1.ImageUpdate
+	// HasDroppedSeries is true if the search has replaced an ended series. The release that takes its place has not just appeared.
+	HasDroppedSeries bool
 }
 
 // HasNews reports whether Record needs the Others.
@@ -43,7 +45,8 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 			continue
 		}
 		c.FirstSeenTime = s.findInOthers(u, c)
-		if c.FirstSeenTime.IsZero() && !isFirstSearch && !s.wasProposedFromStart(u, c) {
+		isReplacement := s.HasDroppedSeries && !isWithin(u, c, s.Scope)
+		if c.FirstSeenTime.IsZero() && !isFirstSearch && !isReplacement && !s.wasProposedFromStart(u, c) {
 			c.FirstSeenTime = metav1.NewTime(s.Time).Rfc3339Copy()
 		}
 	}

@@ -72,6 +72,8 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		preferred := slices.IndexFunc(first, func(j int) bool { return mayReplace(j) && isPreferred(plan.Candidates[j], *c) })
 		isSpare := place >= len(first)
 		switch {
+		case len(plan.Due) == 0 && failed < 0 && mayBeSmallerStep(u, c, plan.pick(order[:place])):
+			plan.Due = append(plan.Due, i)
 		case sufficient >= 0 && !slices.Contains(others, c.Version()):
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
@@ -92,6 +94,15 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	return plan
 }
 
+// pick returns the candidates with the given indexes.
+func (p *Plan) pick(indexes []int) []candorv1alpha1.Candidate {
+	picked := make([]candorv1alpha1.Candidate, len(indexes))
+	for i, index := range indexes {
+		picked[i] = p.Candidates[index]
+	}
+	return picked
+}
+
 // addLaterReleases plans the releases beyond the scope. They are scanned one by one after all others, until one removes the exploits.
 func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) {
 	var worthScanning []int
@@ -101,12 +112,17 @@ func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(c
 			continue
 		}
 
-		place++
-		if c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(c) {
+		needsVerdict := c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(c)
+		if needsVerdict {
 			p.Candidates[i] = SkipBeyondScope(c)
-			if place <= maxLaterScans {
-				worthScanning = append(worthScanning, i)
-			}
+		}
+		if hasEnded(&p.Candidates[i], p.Candidates) {
+			continue
+		}
+
+		place++
+		if needsVerdict && place <= maxLaterScans {
+			worthScanning = append(worthScanning, i)
 		}
 	}
 

@@ -5,7 +5,6 @@ package imageupdate
 
 import (
 	"cmp"
-	"iter"
 	"math"
 	"slices"
 
@@ -58,24 +57,30 @@ func (v version) series(repository string) []int {
 
 // NewerTags returns the releases that are newer than image's tag, have the same variant, and are within the scope. The newest patch of the
 // running minor version comes first, then that of the next one, and then the other tags from newest to oldest. An earlier candidate wins a
-// tie, so Candor takes the smallest step that does as much.
+// tie, so Candor takes the smallest step that does as much. The patches of the newest series do not displace the series before it.
 func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
+	within := slices.DeleteFunc(listNewer(image, tags), func(tag newerTag) bool { return !tag.kind.isWithin(scope) })
+
 	var names []string
-	var patch, nextMinor newerTag
-	for _, tag := range listNewer(image, tags) {
-		if !tag.kind.isWithin(scope) {
+	for _, tag := range within {
+		names = append(names, tag.name)
+	}
+
+	var patch, nextMinor, secondNewest string
+	for i, tag := range listLastReleases(within) {
+		if tag.kind == UpdatePatch {
+			patch = tag.name
 			continue
 		}
 
-		names = append(names, tag.name)
-		switch {
-		case tag.kind == UpdateMinor && !slices.Equal(tag.series, nextMinor.series):
-			nextMinor = tag
-		case tag.kind == UpdatePatch && patch.name == "":
-			patch = tag
+		nextMinor = tag.name
+		if i == 1 {
+			secondNewest = tag.name
 		}
 	}
-	return MoveToFront(MoveToFront(names, nextMinor.name), patch.name)
+
+	names = MoveToFront(MoveToFront(names, nextMinor), patch)
+	return KeepWithin(names, MaxTags, func(name string) bool { return name == secondNewest })
 }
 
 // sortNearestMinorFirst returns u's candidates for other minor versions in ascending order, followed by the rest.
@@ -113,30 +118,34 @@ func KeepEarlierChoice(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 }
 
 // LaterTags returns the nearest release beyond the scope, the newest one that the scope Minor would allow, and the newest of all. Each is
-// the last one of its minor version, or of its major version if that is another one.
+// the last one of its series, and none is in status.endedTags.
 //
-// A tag that has turned out to be an old build stays in the result, so that the status remembers its date, but the next one joins it.
+// If the newest has turned out to be an old build, it stays in the result, so that the status remembers its date, but the next one joins it.
 func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha1.UpdateScope) []string {
 	beyond := slices.DeleteFunc(listNewer(u.Spec.Image, tags), func(tag newerTag) bool { return tag.kind.isWithin(scope) })
-	beyond = slices.CompactFunc(beyond, func(a, b newerTag) bool {
-		if a.kind == UpdateMajor {
-			return a.series[0] == b.series[0]
-		}
-		return slices.Equal(a.series, b.series)
-	})
-
-	minors := slices.DeleteFunc(slices.Clone(beyond), func(tag newerTag) bool { return tag.kind == UpdateMajor })
+	last := listLastReleases(beyond)
+	isEnded := func(tag newerTag) bool { return slices.Contains(u.Status.EndedTags, tag.name) }
 
 	var later []string
-	for _, order := range []iter.Seq2[int, newerTag]{slices.Backward(beyond), slices.All(minors), slices.All(beyond)} {
-		for _, tag := range order {
-			if !slices.Contains(later, tag.name) {
-				later = append(later, tag.name)
-			}
-			if known := FindVersion(u, tag.name); known == nil || !IsFarOlder(*known) {
-				break
-			}
+	add := func(tag newerTag) {
+		if !isEnded(tag) && !slices.Contains(later, tag.name) {
+			later = append(later, tag.name)
+		}
+	}
+
+	if near := slices.DeleteFunc(listNearSeries(last), isEnded); len(near) > 0 {
+		add(near[0])
+	}
+	if i := slices.IndexFunc(last, func(tag newerTag) bool { return tag.kind != UpdateMajor }); i >= 0 {
+		add(last[i])
+	}
+	for _, tag := range slices.CompactFunc(last, isSameLaterMajor) {
+		add(tag)
+		if known := FindVersion(u, tag.name); known == nil || !IsFarOlder(*known) {
+			break
 		}
 	}
 	return later
 }
+
+func isSameLaterMajor(a, b newerTag) bool { return a.kind == UpdateMajor && a.series[0] == b.series[0] }

@@ -4,6 +4,9 @@
 package fixes_test
 
 import (
+	"net/http"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -56,6 +59,37 @@ var _ = Describe("A release beyond the scope", func() {
 		t.finish(ctx, image, "1.2.0")
 		Expect(runPlugin(ctx, "updates", "-n", t.name, "-o", "json")).To(ContainSubstring(`"updateType": "Minor"`))
 		Expect(t.countWrites("jobs")).To(Equal(writes))
+	})
+
+	It("skips a series that has ended, and reads its date only once", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		image := t.pushBuilt("1.0.0", 20*day, "CVE-2099-1")
+		t.pushBuilt("1.1.0", 100*day)
+		t.pushBuilt("1.2.0", 10*day)
+		t.pushBuilt("1.3.0", 5*day)
+		t.run(ctx, "web", image)
+
+		awaitSuccess(0, func(g Gomega) {
+			u, _ := t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+			g.Expect(u.Status.EndedTags).To(ConsistOf("1.1.0"))
+			g.Expect(u.Status.Advice).To(HaveField("Message", ContainSubstring("Try the tag 1.2.0")))
+		})
+
+		By("searching again after a restart")
+		fence(ctx)
+		var pulls atomic.Int32
+		t.registry.Intercept(func(_ http.ResponseWriter, r *http.Request) bool {
+			if r.Method == http.MethodGet && strings.Contains(r.URL.Path, "/manifests/") {
+				pulls.Add(1)
+			}
+			return false
+		})
+		restart(ctx, nil)
+		searches := t.registry.Requests()
+		clock.Step(6 * time.Hour)
+		await(0, t.registry.Requests).Should(BeNumerically(">", searches))
+		fence(ctx)
+		Expect(pulls.Load()).To(BeZero())
 	})
 
 	It("does not delay the proposal within the scope", func(ctx SpecContext) {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -16,7 +17,7 @@ import (
 
 // recordSighting stores when each candidate was first seen. earlier holds the candidates from before the search.
 func (r *Reconciler) recordSighting(ctx context.Context, p *progress, earlier []candorv1alpha1.Candidate) error {
-	sighting := imageupdate.Sighting{Time: r.Clock.Now(), Scope: p.settings.Scope, Earlier: earlier}
+	sighting := imageupdate.Sighting{Time: r.Clock.Now(), Scope: p.settings.Scope, Earlier: earlier, HasDroppedSeries: p.hasDroppedSeries}
 	if sighting.HasNews(p.u) {
 		var list candorv1alpha1.ImageUpdateList
 		if err := r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
@@ -53,13 +54,25 @@ func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
 	return nil
 }
 
-// dateLaterRelease reads the build date of the tag that the advice would name, because a stray old tag can sort highest. That costs pulls,
-// so it happens only for that tag, and only once. While the registry cannot be read, the advice names the tag anyway.
+// dateLaterRelease reads the build date of the tag that the advice would name, and continues with the next series if that one has ended.
+// A date costs pulls, so Candor reads it only for that tag, and only once. While the registry cannot be read, the advice names the tag anyway.
 func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
 	u := p.u
-	for p.isJudged && !isSetByChart(u) {
+	for imageupdate.IsJudged(u) && !imageupdate.IsScanRunning(u) && imageupdate.KindOf(u) == candorv1alpha1.SearchTags {
+		if imageupdate.DropEndedSeries(&u.Status) {
+			p.hasDroppedSeries = true
+			p.recheck = time.Second // the plan has yet to see the next series
+			if err := r.listCandidates(ctx, p); err != nil {
+				return err
+			}
+			continue
+		}
+
 		later := imageupdate.LaterRelease(u)
-		if later == nil || later.BuildDates != nil || later.Verdict != candorv1alpha1.VerdictSkipped {
+		if later == nil || later.BuildDates != nil {
+			return nil
+		}
+		if isUnscanned := later.Verdict == "" || later.Verdict == candorv1alpha1.VerdictSkipped; !isUnscanned {
 			return nil
 		}
 		if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {

@@ -86,6 +86,8 @@ type progress struct {
 	recheck time.Duration
 	// hasSearched is true if a search for candidates has succeeded.
 	hasSearched bool
+	// hasDroppedSeries is true if the search must continue beyond a series that has ended.
+	hasDroppedSeries bool
 	// isJudged is true if all candidates have a current verdict.
 	isJudged bool
 	// isDone skips the remaining steps.

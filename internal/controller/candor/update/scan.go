@@ -129,10 +129,12 @@ func (r *Reconciler) reserveScan(
 		r.slots.leave(u)
 		return r.describeObstacle(u, settings, err)
 	}
-	needsNoScan := func(i int) bool {
-		return len(imageupdate.Pairs(u.Status.Candidates[i])) == 0 || imageupdate.IsFarOlder(u.Status.Candidates[i])
+	stillDue, err := r.planScan(ctx, u.DeepCopy(), settings)
+	if err != nil {
+		r.slots.leave(u)
+		return lifecycle.SyncResult{}, err
 	}
-	if slices.ContainsFunc(due, needsNoScan) { // the plan has changed
+	if !sets.New(stillDue...).HasAll(due...) { // the platforms or the dates have changed the plan
 		r.slots.join(u)
 		return scanning(waitingMessage, time.Second), nil
 	}

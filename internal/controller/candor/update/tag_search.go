@@ -35,7 +35,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	u, settings := p.u, p.settings
 	now, last := r.Clock.Now(), u.Status.RegistryCheck
 	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || isSearchRequested(u, settings))
-	isDue := hasChanged || isSearchDue(u, settings, now)
+	isDue := hasChanged || p.hasDroppedSeries || isSearchDue(u, settings, now)
 	if imageupdate.IsScanRunning(u) || !isDue {
 		return nil
 	}
