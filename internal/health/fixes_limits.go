@@ -44,7 +44,7 @@ func checkLimits(c *Cluster, check *Check) {
 // isLowBudget compares rates, because a budget can have any window. b can be nil.
 func isLowBudget(b *candorv1alpha1.PullRequestBudget, defaultPerDay int64) bool {
 	const day = 24 * 60 * 60
-	return b != nil && int64(b.MaxPullRequests)*day <= defaultPerDay*int64(cmp.Or(b.WindowSeconds, day))
+	return b.HasLimit() && int64(b.MaxPullRequests)*day <= defaultPerDay*int64(cmp.Or(b.WindowSeconds, day))
 }
 
 func isLowMaxOpen(limit int32) bool { return limit > 0 && limit <= imageupdate.DefaultMaxOpen }

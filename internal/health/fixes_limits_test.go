@@ -26,6 +26,7 @@ func TestALimitThatLeavesNoRoomForExploitsIsAWarning(t *testing.T) {
 		{cluster, "fixes: {mode: PullRequest, pullRequestBudget: {maxPullRequests: 1}}", "spec.fixes.pullRequestBudget"},
 		{cluster, "fixes: {mode: PullRequest, maxOpenPullRequests: 5}", "spec.fixes.maxOpenPullRequests"},
 		{cluster, "fixes: {mode: PullRequest, maxOpenPullRequests: 6, pullRequestBudget: {maxPullRequests: 2}}", ""},
+		{cluster, "fixes: {mode: PullRequest, pullRequestBudget: {windowSeconds: 86400}}", ""},
 		{cluster, "fixes: {mode: Suggest, pullRequestBudget: {maxPullRequests: 1}}", ""},
 		{team, "fixes: {mode: PullRequest}, pullRequestBudget: {maxPullRequests: 1}", "spec.pullRequestBudget"},
 		{team, "fixes: {mode: PullRequest}, gitOpsRepo: {maxOpenPullRequests: 1}", "spec.gitOpsRepo.maxOpenPullRequests"},

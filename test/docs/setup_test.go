@@ -38,9 +38,11 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	example := parse[candorv1alpha1.ClusterSignalPolicy](t, readFile(t, "config/manifests/examples/clustersignalpolicy.yaml")).Spec
 	setup := parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec
 	g.Expect(setup.ClusterResources).To(BeFalse(), "the platform's own ClusterRoles would be the first things to fix")
-	// The form would add this object, so the example has it with a value that enables nothing.
+	// The form would add both objects, so the example has them with values that enable nothing.
 	g.Expect(example.Explanations.Mode).To(BeEquivalentTo("Disabled"))
+	g.Expect(example.Fixes.PullRequestBudget.HasLimit()).To(BeFalse(), "a limit would leave no room for exploits")
 	setup.Explanations = example.Explanations
+	setup.Fixes.PullRequestBudget = example.Fixes.PullRequestBudget
 	g.Expect(example).To(Equal(setup))
 	g.Expect(example.ExploitedMinSeverity).To(BeEquivalentTo("LOW"))
 	g.Expect(example.Deadlines).To(HaveValue(Equal(candorv1alpha1.Deadlines{ExploitedDays: 3, CriticalDays: 7, HighDays: 30})))
@@ -49,7 +51,7 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	g.Expect(yaml.Unmarshal([]byte(readFile(t, "config/manifests/bases/candor.clusterserviceversion.yaml")), &csv)).To(Succeed())
 	offered := csv.Annotations["operatorframework.io/initialization-resource"]
 	g.Expect(parse[candorv1alpha1.ClusterSignalPolicy](t, offered).Spec).To(Equal(example))
-	g.Expect(offered).To(ContainSubstring(`"pullRequestBudget":null`), "the form would add a limit, which leaves no room for exploits")
+	g.Expect(offered).NotTo(ContainSubstring("null"), "a server-side apply refuses nulls")
 
 	want := parse[candorv1alpha1.OperatingPolicy](t, operating).Spec
 	want.Mode = candorv1alpha1.ModeActive // the default

@@ -155,7 +155,7 @@ type ClusterFixes struct {
 	SecretRef *SecretReference `json:"secretRef,omitempty"`
 
 	// pullRequestBudget limits the number of pull requests that Candor opens for each namespace. Defaults to 1 per 24 hours.
-	// If this field is unset, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+	// Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
 	// +optional
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
 

@@ -134,7 +134,7 @@ type OperatingPolicySpec struct {
 	AllowedGitHosts []string `json:"allowedGitHosts,omitempty"`
 
 	// pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
-	// If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+	// Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Pull request limit"
 	// +optional
 	PullRequestRateLimit *PullRequestBudget `json:"pullRequestRateLimit,omitempty"`

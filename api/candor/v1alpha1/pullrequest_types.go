@@ -94,7 +94,8 @@ const MaxPullRequestWindowSeconds = 31 * 24 * 60 * 60
 // PullRequestBudget limits the number of pull requests within a time window.
 type PullRequestBudget struct {
 	// maxPullRequests is the maximum number of pull requests per window. One namespace can use half of the cluster's limit, rounded up.
-	// +required
+	// If this field is unset, the default limits apply, including those for exploits.
+	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MaxPullRequests int32 `json:"maxPullRequests,omitempty"`
 
@@ -104,6 +105,9 @@ type PullRequestBudget struct {
 	// +kubebuilder:validation:Minimum=60
 	WindowSeconds int32 `json:"windowSeconds,omitempty"`
 }
+
+// HasLimit reports whether b replaces the default limits. b can be nil.
+func (b *PullRequestBudget) HasLimit() bool { return b != nil && b.MaxPullRequests > 0 }
 
 // PullRequestState is the state of a pull request. Clients must accept unknown values.
 // +kubebuilder:validation:MaxLength=64

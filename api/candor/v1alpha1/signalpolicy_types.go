@@ -100,7 +100,7 @@ type SignalPolicySpec struct {
 	GitOpsRepo *GitOpsRepo `json:"gitOpsRepo,omitempty"`
 
 	// pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
-	// If this field is unset, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+	// Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Pull request budget"
 	// +optional
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`

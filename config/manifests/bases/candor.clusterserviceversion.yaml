@@ -28,7 +28,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":null}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":{"windowSeconds":86400}}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/internal-objects: '["explanations.candor.dev"]'

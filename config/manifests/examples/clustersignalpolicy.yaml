@@ -7,6 +7,6 @@ spec:
   minSeverity: HIGH
   exploitedMinSeverity: LOW
   deadlines: {exploitedDays: 3, criticalDays: 7, highDays: 30}
-  # The form would otherwise enable explanations, and set a budget that leaves no room for exploits.
+  # The form adds both objects, and a server-side apply refuses nulls. These values enable nothing, and keep the default limits.
   explanations: {mode: Disabled}
-  fixes: {mode: Suggest, scope: Minor, rules: {minimumAgeHours: 72}, pullRequestBudget: null}
+  fixes: {mode: Suggest, scope: Minor, rules: {minimumAgeHours: 72}, pullRequestBudget: {windowSeconds: 86400}}

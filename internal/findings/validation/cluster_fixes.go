@@ -30,7 +30,7 @@ func ClusterFixesWithoutEffect(p *candorv1alpha1.ClusterSignalPolicy) []string {
 	var fields []string
 	for name, isSet := range map[string]bool{
 		"repositories": len(fixes.Repositories) > 0, "provider": fixes.Provider != "", "secretRef": fixes.SecretRef != nil,
-		"pullRequestBudget": fixes.PullRequestBudget != nil, "maxOpenPullRequests": fixes.MaxOpenPullRequests > 0,
+		"pullRequestBudget": fixes.PullRequestBudget.HasLimit(), "maxOpenPullRequests": fixes.MaxOpenPullRequests > 0,
 		"omitVulnerabilities": fixes.OmitVulnerabilities,
 	} {
 		if isSet {

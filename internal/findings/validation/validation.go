@@ -71,7 +71,7 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	if p.Spec.GitOpsRepo != nil && !opensPullRequests {
 		fields = append(fields, "spec.gitOpsRepo"+remedy)
 	}
-	if p.Spec.PullRequestBudget != nil && !opensPullRequests {
+	if p.Spec.PullRequestBudget.HasLimit() && !opensPullRequests {
 		fields = append(fields, "spec.pullRequestBudget"+remedy)
 	}
 	if p.Spec.Fixes != nil && !opensPullRequests {
@@ -111,7 +111,7 @@ func FieldsWithoutExploitData(p *candorv1alpha1.SignalPolicy, operating *candorv
 // OperatingFieldsWithoutEffect returns the fields of the OperatingPolicy that are set but ignored.
 func OperatingFieldsWithoutEffect(p *candorv1alpha1.OperatingPolicy) []string {
 	fields := slices.Concat(checkWindow("spec.budget", p.Spec.Budget), checkWindow("spec.defaultNamespaceBudget", p.Spec.DefaultNamespaceBudget))
-	if p.Spec.PullRequestRateLimit != nil && len(p.Spec.AllowedGitHosts) == 0 {
+	if p.Spec.PullRequestRateLimit.HasLimit() && len(p.Spec.AllowedGitHosts) == 0 {
 		fields = append(fields, "spec.pullRequestRateLimit (requires spec.allowedGitHosts)")
 	}
 	return fields

@@ -53,7 +53,7 @@ func newBudget(configured *candorv1alpha1.PullRequestBudget, defaultLimit int) b
 	if configured == nil {
 		return budget{defaultLimit, defaultWindow}
 	}
-	return budget{max(int(configured.MaxPullRequests), 1), cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)}
+	return budget{cmp.Or(int(configured.MaxPullRequests), defaultLimit), cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)}
 }
 
 // newNamespaceBudget has no default limit for a new exploit, because a flaw in a common library affects many images at once.
@@ -99,10 +99,10 @@ func Reserve(
 		warning   string
 	}
 	var namespaceWarning string
-	if settings.PullRequestBudget == nil {
+	if !settings.PullRequestBudget.HasLimit() {
 		namespaceWarning = " Unlike the default, a limit that you set also applies to new exploits."
 	}
-	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit != nil, imageupdate.DefaultClusterBudget)
+	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit.HasLimit(), imageupdate.DefaultClusterBudget)
 	last := slices.MaxFunc([]limit{
 		{field, namespace.resetTime(own), namespaceWarning},
 		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all), clusterWarning},

@@ -165,9 +165,10 @@ func TestBrokenBundlesFail(t *testing.T) {
 			func(b *Bundle) { b.editExample("ClusterSignalPolicy", nil, "spec", "explanations") },
 		},
 		{
-			"a first form that the API server rejects", "console", "spec.fixes.pullRequestBudget.maxPullRequests: Required",
+			"a first form that adds a field", "console", "adds spec.fixes.pullRequestBudget",
 			func(b *Bundle) {
-				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], `,"pullRequestBudget":null`, "", 1)
+				const budget = `,"pullRequestBudget":{"windowSeconds":86400}`
+				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], budget, "", 1)
 			},
 		},
 		{
