@@ -96,6 +96,8 @@ func TestAProofFixesOnlyAnIDThatWasClosedWithoutAFix(t *testing.T) {
 		return item
 	}
 	reported := scanOf("A:HIGH")
+	inherited := reported
+	inherited.Inherited = OpenEntries(Update(nil, reported, onDay(-5)).History)
 
 	for name, test := range map[string]struct {
 		scans []Scan
@@ -105,6 +107,9 @@ func TestAProofFixesOnlyAnIDThatWasClosedWithoutAFix(t *testing.T) {
 		"closed without a fix": {[]Scan{reported, deleted, scanOf()}, []string{"A HIGH 0 New@0 Resolved@20"}, 1},
 		"already fixed":        {[]Scan{reported, scanOf(), scanOf()}, []string{"A HIGH 0 New@0 Resolved@10"}, 0},
 		"reported again":       {[]Scan{reported, deleted, reported}, []string{"A HIGH 0 Returned@20"}, 0},
+		"open again with the dates of another Finding": {
+			[]Scan{reported, deleted, inherited}, []string{"A HIGH -5", "A HIGH 0 New@0 WorkloadGone@10"}, 0,
+		},
 		"never reported": {
 			[]Scan{scanOf("B:HIGH"), deleted, scanOf()}, []string{"B HIGH 0 New@0 WorkloadGone@10"}, 0,
 		},
