@@ -58,7 +58,8 @@ var _ = Describe("A release beyond the scope", func() {
 		Expect(cluster.Client.Patch(ctx, policy, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"fixes": {"scope": "Minor"}}}`)))).To(Succeed())
 		t.finish(ctx, image, "1.2.0")
 		Expect(runPlugin(ctx, "updates", "-n", t.name, "-o", "json")).To(ContainSubstring(`"updateType": "Minor"`))
-		Expect(t.countWrites("jobs")).To(Equal(writes))
+		const dryRuns = 2 // to create and delete a Job for 1.1.0, which its date then rules out
+		Expect(t.countWrites("jobs")).To(Equal(writes + dryRuns))
 	})
 
 	It("skips a series that has ended, and reads its date only once", func(ctx SpecContext) {
