@@ -75,6 +75,8 @@ func TestOnlyWorkWithAGeneratedOrNumberedNameMayBeARun(t *testing.T) {
 		"Job/migrate":                       false,
 		"Job/s3-backup":                     false,
 		"Job/k8s-oauth2-setup":              false,
+		"Job/pgsql-migrate":                 false,
+		"Pod/httpd":                         false,
 		"Pod/jupyter-alice":                 false,
 		"TaskRun/nightly":                   false,
 		"Cluster/pg-16":                     false,
