@@ -83,6 +83,7 @@ func TestTheNamedReleaseIsFromTheNearestMaintainedSeries(t *testing.T) {
 		"an odd major version":    {"4.1.0:300 4.6.0:10 5.0.0:500 5.1.0:450 5.2.0:400 6.3.0:10 8.0.0:5", "6.3.0", "Minor", 3},
 		"long-term support":       {"12.04:10 12.10:900 13.04:800 13.10:700 14.04:10 14.10:400 16.04:10", "14.04", "Patch", 5},
 		"too many ended series":   {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.6.0:94 1.7.0:9 1.8.0:5", "1.8.0", "Patch", 6},
+		"five ended and a major":  {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.8.0:5 2.0.0:5", "1.8.0", "Patch", 6},
 		"a backport is the last":  {"1.0.0:300 1.0.1:1 1.1.0:100", "1.1.0", "Patch", 1},
 		"an unmaintained own one": {"1.0.0:300 1.1.0:200 1.2.0:5", "1.1.0", "Patch", 1},
 	} {
