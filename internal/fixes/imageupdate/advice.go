@@ -34,7 +34,7 @@ type Owner struct {
 	Subscription *Subscription
 }
 
-// newAdvice takes a short text whose first sentence is the step. All outputs print the whole text.
+// newAdvice takes a short text whose first sentence is the step. No output divides the text.
 func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any) *candorv1alpha1.Advice {
 	return &candorv1alpha1.Advice{Action: action, Message: findings.Clean(fmt.Sprintf(format, values...), maxAdvice)}
 }

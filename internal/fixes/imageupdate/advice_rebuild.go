@@ -95,15 +95,15 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 	return advice
 }
 
-// describeAlternative returns one sentence about the other way to a fixed image, or an empty string. It names the publisher only if Candor
-// has seen and ordered all tags.
+// describeAlternative returns one sentence about the other way to a fixed image, or an empty string. It names the publisher only if no
+// newer tag can exist that Candor has missed.
 func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 	rejected := cmp.Or(describeRejectedBuild(u, needs), describeRejectedRelease(u))
 
 	switch {
 	case rejected != "":
 		return rejected
-	case !IsVersioned(u.Spec.Image.Tag):
+	case !IsVersioned(u.Spec.Image.Tag) && !slices.Contains(newestTags, u.Spec.Image.Tag):
 		return "If you do not build the image, look for a newer tag, because Candor can order only tags that are versions."
 	case hasPartialList(u):
 		return ""

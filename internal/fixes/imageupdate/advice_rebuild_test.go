@@ -105,7 +105,6 @@ func TestOnlyAWholeListOfOrderedTagsLeadsToThePublisher(t *testing.T) {
 	}{
 		{"nightly-b1742", "", unordered},
 		{"77c0de1", "", unordered},
-		{"latest", "", unordered},
 		{"", "", unordered},
 		{"1.0.0", cache + "}", mirrors},
 		{"1.0.0", cache + ", variantTag: 1.0.1-slim}", And(mirrors, ContainSubstring("1.0.1-slim"))},
@@ -116,6 +115,10 @@ func TestOnlyAWholeListOfOrderedTagsLeadsToThePublisher(t *testing.T) {
 		u.Spec.Image.Tag = test.tag
 		NewWithT(t).Expect(adviseAfterSearch(u).Message).To(And(test.want, Not(ContainSubstring("publisher"))), "%s %s", test.tag, test.status)
 	}
+}
+
+func TestNoTagIsNewerThanLatest(t *testing.T) {
+	NewWithT(t).Expect(adviseAfterSearch(runningTag("latest")).Message).To(HaveSuffix("ask its publisher for a new build."))
 }
 
 func TestWithoutAFixedPackageAnUnscannedTagIsNotWorthTrying(t *testing.T) {

@@ -73,7 +73,7 @@ func TestTheAdviceNamesWhoChoosesTheImage(t *testing.T) {
 		g.Expect(u.Status.Advice.Message).To(ContainSubstring(test.keyword))
 		g.Expect(IsAddOn(u)).To(Equal(test.owner.IsProvider))
 		g.Expect(IsManagedByOLM(u)).To(Equal(test.owner.IsOLM))
-		g.Expect(describeNeeds(u.Status.Advice)).To(BeEmpty())
+		g.Expect(u.Status.Advice.Needs).To(BeEmpty())
 	}
 }
 

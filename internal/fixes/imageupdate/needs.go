@@ -102,16 +102,8 @@ func withNeeds(advice *candorv1alpha1.Advice, needs string) *candorv1alpha1.Advi
 	completed := *advice
 	completed.Needs = findings.Clean(needs, maxNeeds)
 	endsWithCommand := advice.Action == candorv1alpha1.AdviceApproveInstallPlan
-	if !endsWithCommand {
-		completed.Message = findings.Clean(advice.Message+" "+describeNeeds(&completed), maxAdvice)
+	if completed.Needs != "" && !endsWithCommand {
+		completed.Message = findings.Clean(advice.Message+" The image needs "+completed.Needs+".", maxAdvice)
 	}
 	return &completed
-}
-
-// describeNeeds returns one sentence about the needs in advice, or an empty string. advice can be nil.
-func describeNeeds(advice *candorv1alpha1.Advice) string {
-	if advice == nil || advice.Needs == "" {
-		return ""
-	}
-	return "The image needs " + advice.Needs + "."
 }
