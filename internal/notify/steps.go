@@ -116,8 +116,13 @@ func (c chatPlanner) addWarnings(m *Message) {
 		}
 	}
 	for _, step := range m.Steps {
-		if step.Update != nil && step.Update.Rival() != nil {
-			delete(byURL, step.Update.Rival().URL)
+		if step.Update == nil {
+			continue
+		}
+		for _, other := range step.Update.Others {
+			if other.IsWarning {
+				delete(byURL, other.URL)
+			}
 		}
 	}
 	for _, url := range slices.Sorted(maps.Keys(byURL)) {

@@ -99,9 +99,13 @@ func TestADigestWarnsOfAnotherToolsPullRequestWithoutAProposal(t *testing.T) {
 	u := withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7)
 	u.Status.Proposal, u.Status.Candidates = nil, []candorv1alpha1.Candidate{imageupdate.Unpublished("2.0.0")}
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
-		Others: []candorv1alpha1.OtherPullRequest{{URL: "https://git.example.com/pulls/9", Version: "2.0.0", PlaceHash: "confirmed"}},
+		Others: []candorv1alpha1.OtherPullRequest{
+			{URL: "https://git.example.com/pulls/8", Version: "2.0.0", PlaceHash: "confirmed"},
+			{URL: "https://git.example.com/pulls/9", Version: "2.0.0", PlaceHash: "confirmed"},
+		},
 	}
 	s.target.setUpdates(u)
 	s.deliverAfter(day)
+	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/8")).To(Equal(1))
 	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/9")).To(Equal(1))
 }

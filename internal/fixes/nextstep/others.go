@@ -70,17 +70,17 @@ func (s Step) Rival() *OtherPullRequest {
 	return nil
 }
 
-// describeOthers takes the result of Rival. A short output names no other pull request than that one.
+// describeOthers takes the result of Rival. A short output names only that one, and those that must not be merged.
 func describeOthers(others []OtherPullRequest, rival *OtherPullRequest) Sentences {
 	var all Sentences
 	for _, other := range others {
 		switch {
-		case rival == nil || other.URL != rival.URL:
-			all = append(all, other.Sentences.as(RoleBackground)...)
 		case other.IsWarning:
 			all = append(all, other.Sentences...)
-		default:
+		case rival != nil && other.URL == rival.URL:
 			all = append(all, other.Sentences.as(RoleDetail)...)
+		default:
+			all = append(all, other.Sentences.as(RoleBackground)...)
 		}
 
 		if other.IsRejected() {

@@ -42,6 +42,8 @@ func TestEachSentenceHasItsRole(t *testing.T) {
 		limited  = "conditions: [{type: Ready, reason: RegistryRateLimited}], candidates: [{tag: v3}, {tag: v2, verdict: Better, removed: {total: 2}}"
 	)
 	const rival = "candidates: [{tag: v3, verdict: Better}], " + openRecord + "others: [{number: 2, url: RIVAL, version: v3, placeHash: p}]}"
+	const harmful = "candidates: [{tag: v3, verdict: Rejected}, {tag: v4, verdict: Rejected}], " + openRecord +
+		"others: [{number: 2, url: FIRST, version: v3, placeHash: p}, {number: 3, url: SECOND, version: v4, placeHash: p}]}"
 	leaving := func(severity string) string {
 		return "proposal: {tag: v2, remaining: {total: 1, bySeverity: {" + severity + ": 1}, top: [{id: CVE-2}]}}"
 	}
@@ -55,6 +57,7 @@ func TestEachSentenceHasItsRole(t *testing.T) {
 	}{
 		"a CRITICAL vulnerability remains": {leaving("critical"), "leaves CVE-2", RoleWarning},
 		"another pull request helps too":   {removingOffer + rival, "RIVAL", RoleDetail},
+		"a second harmful pull request":    {removingOffer + harmful, "Do not merge SECOND", RoleWarning},
 		"the details of a conflict":        {removingOffer + git("True") + openRecord + "caveat: Conflicting}", "One.", RoleBackground},
 		"an error besides a conflict":      {removingOffer + git("False") + openRecord + "caveat: Conflicting}", "One. Two.", RoleAction},
 		"a team's own choice of tags":      {"advice: {action: Rebuild}, " + unversioned, "No version.", RoleBackground},
