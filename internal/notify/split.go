@@ -30,13 +30,17 @@ func (m Message) Split() []Message {
 		first, second = m.splitOverview()
 		m.pending = nil
 		m.receipt.Announcements = nil // a summary is recorded even if the sink rejects its parts
+	case len(m.Events) > 1 && len(m.Steps) > 0: // a message about events prints no steps
+		first, second = m.splitSteps(0)
+		m.pending = nil
 	case len(m.Events) > 1:
 		first, second = m.splitEvents()
 		m.pending = nil // each part has all news about its Findings
 	case len(m.News) > 1:
 		first, second = m.splitLines()
 	case len(m.Steps) > 1:
-		first, second = m.splitSteps()
+		first, second = m.splitSteps(len(m.Steps) / 2)
+		m.pending = nil
 	case len(m.Updates) > 1:
 		first, second = m.splitUpdates()
 	default:
@@ -79,11 +83,9 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 	return part
 }
 
-// splitSteps leaves all other content in the first part.
-func (m Message) splitSteps() (first, second Message) {
-	middle := len(m.Steps) / 2
-
-	first = Message{Message: m.Message, announcing: m.announcing}
+// splitSteps moves the steps from the index middle on to the second part, and leaves all other content in the first.
+func (m Message) splitSteps(middle int) (first, second Message) {
+	first = Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
 	first.Steps = m.Steps[:middle]
 	first.Key = hash(m.Key, "first steps")
 

@@ -5,6 +5,7 @@ package notify
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
@@ -68,4 +70,28 @@ func TestASinkWithASmallLimitGetsEachPullRequestOnce(t *testing.T) {
 	singles := splitUntil(whole, func(m Message) bool { return len(m.Updates) == 1 })
 	g.Expect(singles).To(HaveLen(len(updates)), "even the updates of one pull request can be divided")
 	g.Expect(singles[0].Split()).To(BeEmpty())
+}
+
+func TestADividedPlanKeepsTheEndOfALongAction(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, waitingFor(0))
+	u := withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7)
+	u.Status.PullRequest = nil
+	u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceChangeResource, Message: strings.Repeat("A cause. ", 40) + "The remedy."}
+	s.target.setUpdates(u)
+
+	steps := s.target.Plan(s.findings, s.now).Messages[0].Split()[1]
+	s.Expect(bodies.ChatText(steps.Message)).To(ContainSubstring("The remedy."))
+}
+
+func TestADividedDigestWithEventsKeepsItsSteps(t *testing.T) {
+	g := NewWithT(t)
+	digest := Message{pending: make([]pendingEvent, 2)}
+	digest.Kind, digest.Events, digest.Steps = sinkformat.KindDigest, make([]sinkformat.Event, 2), make([]sinkformat.Todo, 2)
+
+	var steps, events int
+	for _, part := range splitUntil(digest, func(m Message) bool { return len(m.Steps)+len(m.Events) == 1 }) {
+		g.Expect(part.Kind == sinkformat.KindDigest).To(Equal(len(part.Steps) == 1), "only a digest prints steps")
+		steps, events = steps+len(part.Steps), events+len(part.pending)
+	}
+	g.Expect([]int{steps, events}).To(HaveEach(2))
 }

@@ -75,7 +75,7 @@ func (m Message) describeAdvice(lines []NewsLine) []section {
 			}
 			isDescribed[key] = true
 
-			step := usualLimits.format(advice)
+			step := describeSentences(advice)
 			step[0] = slices.Insert(step[0], 0, plain("Next step for "), code(image, maxNewsName), plain(": "))
 			sections = append(sections, step)
 		}

@@ -68,7 +68,7 @@ func (m Message) describeDigest(maxItems int) []section {
 		lead = append(lead, line{bold("Merged, but not deployed"), plain(": %s. See ", countFixes(o.Undeployed)), command, plain(".")})
 	}
 	for _, warning := range o.Warnings[:min(len(o.Warnings), maxWarnings)] {
-		lead = append(lead, tightLimits.format(warning.Sentences)...)
+		lead = append(lead, describeSentences(warning.Sentences)...)
 	}
 	if more := len(o.Warnings) - maxWarnings; more > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)

@@ -19,16 +19,16 @@ const maxWarnings = 2
 func (m Message) describeSteps() []section {
 	var sections []section
 	causes := nextstep.Causes{}
-	limits := usualLimits
+	room := stepRoom
 	if m.Overview == nil { // the sink has rejected the whole message
-		limits = tightLimits
+		room = 0
 	}
 	for i, step := range m.Steps {
 		number := m.EarlierSteps + i + 1
 		if step.Update != nil {
 			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", number)))
 		}
-		lines := m.describeTodo(step, limits)
+		lines := m.describeTodo(step, room)
 		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", number))
 		if step.isIdle() && !m.Steps[0].isIdle() {
 			lines[0] = append(lines[0], plain(" No Pod runs it, so it is less urgent."))
@@ -41,26 +41,28 @@ func (m Message) describeSteps() []section {
 	return sections
 }
 
-func (m Message) describeTodo(s Todo, limits stepLimits) section {
+func (m Message) describeTodo(s Todo, room int) section {
 	t, u := s.Task, s.Update
 	if t == nil {
-		return m.describeFurtherUpdate(*u, limits)
+		return m.describeFurtherUpdate(*u, room)
 	}
 
 	lines, command := section{s.describeProblem()}, "candor fix"
 	switch t.Kind {
 	case nextstep.TakeStep:
-		lines = append(lines, describeText(u.Summary, limits.quote)...)
+		lines = append(lines, describeText(u.Summary, maxChatSummary)...)
 	case nextstep.Rebuild: // only the advice names packages
-		lines = append(lines, limits.describe(t.DescribeLeftOver())...)
+		left, _ := t.DescribeLeftOver().Fit(room) // the last line says where the rest is
+		lines = append(lines, describeSentences(left)...)
+
 		hasAdvice := u != nil && (u.IsAdvice() || u.HasInterimAdvice())
 		if len(t.Images) > 1 {
 			lines = append(lines, s.describeSharedCause("Update or rebuild", m.namespaceFlag()))
-			limits.room = 0 // the details would concern only one of the images
+			room = 0 // the details would concern only one of the images
 		} else if !hasAdvice {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
-		lines = append(lines, describeText(s.Note, maxStepText)...)
+		lines = append(lines, describeText(s.Note, maxStepNote)...)
 	case nextstep.Mitigate:
 		lines = append(lines, s.describeMitigation(m.namespaceFlag())...)
 	case nextstep.PassCheck:
@@ -68,7 +70,7 @@ func (m Message) describeTodo(s Todo, limits stepLimits) section {
 			command = "describe finding"
 		}
 	case nextstep.Inspect:
-		lines = append(lines, describeText(s.Note, maxStepText)...)
+		lines = append(lines, describeText(s.Note, maxStepNote)...)
 		if isSecretProvider(t.Finding.Spec.Source.Provider) {
 			lines = append(lines, line{plain("%s", revokeSecret)})
 		} else {
@@ -77,7 +79,7 @@ func (m Message) describeTodo(s Todo, limits stepLimits) section {
 	}
 
 	if u != nil {
-		step, isCut := limits.describeStep(*u, m.Time)
+		step, isCut := describeStep(*u, m.Time, room)
 		lines = append(lines, step...)
 		if u.State == nextstep.Ready && !isCut {
 			return lines
@@ -89,9 +91,9 @@ func (m Message) describeTodo(s Todo, limits stepLimits) section {
 }
 
 // describeFurtherUpdate is for a step that a digest lists without a Finding.
-func (m Message) describeFurtherUpdate(u nextstep.Step, limits stepLimits) section {
-	step, isCut := limits.describeStep(u, m.Time)
-	lines := slices.Concat(describeText(u.Summary, limits.quote), step)
+func (m Message) describeFurtherUpdate(u nextstep.Step, room int) section {
+	step, isCut := describeStep(u, m.Time, room)
+	lines := slices.Concat(describeText(u.Summary, maxChatSummary), step)
 
 	if isCut {
 		lines = append(lines, line{plain("Details: "), code("kubectl candor updates "+m.namespaceFlag(), maxChatName)})
@@ -122,7 +124,7 @@ func (s Todo) describeMitigation(namespaceFlag string) section {
 	if len(s.Task.Images) > 1 {
 		lines = append(lines, s.describeSharedCause("Protect", namespaceFlag))
 	}
-	return append(lines, describeText(s.Note, maxStepText)...)
+	return append(lines, describeText(s.Note, maxStepNote)...)
 }
 
 func (s Todo) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }

@@ -53,9 +53,10 @@ func (m Message) describeUpdates(maxItems int) []section {
 		u := group[0]
 		step := causes.Shorten(u.Step, path.Base(u.Image.Repository))
 
-		lines, _ := usualLimits.describeStep(step, m.Time)                   // describeReach says where the rest is
+		lines, _ := describeStep(step, m.Time, stepRoom)                     // describeReach says where the rest is
 		if step.Reason == candorv1alpha1.ReasonProposed && u.LinkKey == "" { // the first check in Git may be only seconds away
-			lines = usualLimits.describe(step.Sentences(m.Time).Without(nextstep.RoleAction))
+			rest, _ := step.Sentences(m.Time).Without(nextstep.RoleAction).Fit(stepRoom)
+			lines = describeSentences(rest)
 		}
 
 		sections = append(sections, slices.Concat(describeText(step.Summary, maxChatSummary), section{describeReach(group)}, lines))
