@@ -83,7 +83,10 @@ func TestOtherRepositoriesAndRoutineUpdatesAreIgnored(t *testing.T) {
 	elsewhere := f.row(1).with("pullRequest", f.url+"2/pull/1")
 
 	f.Expect(f.run(routine, elsewhere, row{"state": "Waiting"})).To(haveResult(0, "No fix for an exploit", ""))
-	f.Expect(f.server.Requests()).To(BeZero())
+	f.Expect(f.server.Requests()).To(Equal(1))
+
+	t.Log("but fails for a repository that it cannot read")
+	f.Expect(newJob(t, "github", f.url+"x", gitserver.Token).run(routine)).To(haveResult(1, "", "404"))
 }
 
 func TestAllowNewIncludesANewImage(t *testing.T) {
@@ -100,6 +103,7 @@ func TestWrongUsageIsExplained(t *testing.T) {
 
 	g.Expect(newJob(t, "bitbucket", url, gitserver.Token).run()).To(haveResult(2, "usage:", ""))
 	g.Expect(newJob(t, "gitea", "shop/deploy", gitserver.Token).run()).To(haveResult(2, "usage:", ""))
+	g.Expect(newJob(t, "gitea", "http://bot@git.invalid/shop/deploy", gitserver.Token).run()).To(haveResult(2, "usage:", ""))
 	g.Expect(newJob(t, "gitea", url, "").run()).To(haveResult(1, "", "GIT_TOKEN"))
 }
 
