@@ -27,9 +27,9 @@ var (
 	// runKind matches Pods, and the kinds that are named for work that runs once, such as a TaskRun or a PyTorchJob. Candor may not read a
 	// custom resource, and young Pods do not show that their owner is young: a database replaces its Pods too.
 	runKind = regexp.MustCompile(`^(Pod|JobSet|SparkApplication|EphemeralRunner)$|(Job|Run|Build|Workflow)$`)
-	// generatedName matches a name with a number, a hash, or the suffix that the API server generates. A single digit in a word, as in
-	// s3-backup, is not enough. Neither is a first word without vowels, as in pgsql-migrate.
-	generatedName = regexp.MustCompile(`(^|-)\d+(-|$)|\d[a-z]*\d|.[bcdfghjklmnpqrstvwxz2456789]{5}(-|$)`)
+	// generatedName matches a name with a number, a hash, or the suffix that the API server generates. A few digits in a word, as in
+	// s3-backup or build-arm64, are not enough. Neither is a first word without vowels, as in pgsql-migrate.
+	generatedName = regexp.MustCompile(`(^|-)\d+(-|$)|\d[a-z]+\d|\d{4}|-[0-9a-f]{7,}(-|$)|.[bcdfghjklmnpqrstvwxz2456789]{5}(-|$)`)
 )
 
 // MayBeRun reports whether a workload's kind and name suggest that it runs once, and never returns.
