@@ -60,6 +60,12 @@ func (r *Repository) DismissReview(number, id int64) {
 	r.send(http.MethodPost, fmt.Sprintf("/pulls/%d/reviews/%d/dismissals", number, id), map[string]string{"message": "Resolved"})
 }
 
+// UpdateBranch merges the base branch into a pull request's branch.
+func (r *Repository) UpdateBranch(number int64) {
+	r.t.Helper()
+	r.send(http.MethodPost, fmt.Sprintf("/pulls/%d/update", number), nil)
+}
+
 // WaitUntilBehind waits until only an outdated branch blocks a pull request. Gitea compares the branches in the background.
 func (r *Repository) WaitUntilBehind(number int64) {
 	r.t.Helper()

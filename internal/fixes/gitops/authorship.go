@@ -16,7 +16,7 @@ import (
 // up to date. head is as for ObserveOpen.
 func MayBeUpdated(r Record, pull *forge.PullRequest, head forge.Commit) bool {
 	isOwn := r.Ownership() == candorv1alpha1.OwnPullRequest && r.State == candorv1alpha1.PullRequestOpen
-	hasNewCommit := head.ID != "" && head.ID != r.Commit && head.ID == pull.Commit
+	hasNewCommit := head.ID != "" && head.ID != r.Commit
 	return isOwn && hasNewCommit && hasRecordedText(r, pull)
 }
 

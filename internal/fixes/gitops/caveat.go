@@ -197,7 +197,7 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	case candorv1alpha1.CaveatRetargeted:
 		return "Candor has judged it only for the base branch " + fault.OneLine(f.Base.Name, maxBranch) + ".", ""
 	case candorv1alpha1.CaveatRetitled:
-		return "A user has edited its text.", ""
+		return "It is not ready to merge without its original title.", ""
 	case candorv1alpha1.CaveatChecksUnreadable:
 		return f.describeUnreadableChecks(), ""
 	case candorv1alpha1.CaveatConflicting:

@@ -7,11 +7,14 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/gitea"
 )
 
 func (f *fixture) expectReason(u *candorv1alpha1.ImageUpdate, reason string) {
@@ -157,4 +160,28 @@ func TestTheOriginalTitleIsKnownAfterARestoreOrAnUpgrade(t *testing.T) {
 	f.editStatus(u, func() { u.Status.PullRequest = nil })
 	f.settle(poll, u)
 	f.expectReason(u, "Retitled")
+}
+
+func TestABranchThatGiteaHasUpdatedStaysCandorsOwn(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the test starts Gitea")
+	}
+	s, f := gitea.Start(t, "127.0.0.1:0"), newFixture(t)
+	repository := s.CreateRepository(t, "deploy", files)
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "git"}}
+	f.edit(secret, func() { secret.Data["token"] = []byte(s.Token) })
+	f.useServer("gitea", s.URL)
+	u := f.openFor(better("1.0.5", 0))
+	first := u.Status.PullRequest.Commit
+
+	repository.RequireUpToDate("ci")
+	repository.SetCheck(u.Status.PullRequest.Branch, "ci", "success")
+	repository.Commit("main", map[string]string{"notes.txt": "Another change"})
+	repository.WaitUntilBehind(1)
+	repository.UpdateBranch(1)
+	repository.SetCheck(u.Status.PullRequest.Branch, "ci", "success")
+	repository.WaitUntilMergeable(1)
+
+	f.expect(u, poll, "PullRequestOpen")
+	f.Expect(u.Status.PullRequest.JudgedCommit).NotTo(BeElementOf("", first))
 }

@@ -6,6 +6,7 @@ package pullrequest
 import (
 	"context"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -14,6 +15,9 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
+
+// commitRecheck is the time until Candor reads a pull request again that lags behind its branch.
+const commitRecheck = time.Minute
 
 // owner identifies the cluster and the namespace.
 func (c *check) owner() string { return gitops.Hash(c.operating.UID, c.update.Namespace) }
@@ -130,6 +134,11 @@ func (c *check) observeBranch(ctx context.Context, pull *forge.PullRequest) erro
 	}
 
 	if gitops.MayBeUpdated(c.record, pull, head) {
+		if pull.Commit != head.ID {
+			return fault.Waitf(candorv1alpha1.ReasonNoProposal, min(c.Git.PollInterval, commitRecheck),
+				"Pull request %s has a new commit, which the server has not processed yet.", gitops.URL(pull))
+		}
+
 		lines, err := listChangedLines(ctx, c.git, pull)
 		if err != nil {
 			return err
