@@ -228,12 +228,12 @@ spec:
                   pullRequestBudget:
                     description: |-
                       pullRequestBudget limits the number of pull requests that Candor opens for each namespace. Defaults to 1 per 24 hours.
-                      If this field is unset, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+                      Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
                     properties:
                       maxPullRequests:
-                        description: maxPullRequests is the maximum number of pull
-                          requests per window. One namespace can use half of the cluster's
-                          limit, rounded up.
+                        description: |-
+                          maxPullRequests is the maximum number of pull requests per window. One namespace can use half of the cluster's limit, rounded up.
+                          If this field is unset, the default limits apply, including those for exploits.
                         format: int32
                         maximum: 2147483647
                         minimum: 1
@@ -247,8 +247,6 @@ spec:
                         maximum: 2147483647
                         minimum: 60
                         type: integer
-                    required:
-                    - maxPullRequests
                     type: object
                   registrySecretRef:
                     description: |-

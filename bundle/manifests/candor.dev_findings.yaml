@@ -1221,8 +1221,8 @@ spec:
                         type: string
                       runDigest:
                         description: |-
-                          runDigest is a hash of the entries and Suppressions of a short-lived workload without a fix. Candor keeps only some of the Findings
-                          with the same hash, image repository and owner.
+                          runDigest is a hash of the entries and Suppressions of a workload that ended soon without a fix. Findings with the same hash, image
+                          repository and owner are the first to be deleted.
                         maxLength: 64
                         type: string
                     required:
@@ -1313,6 +1313,13 @@ spec:
                       ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
                       the same resource. The format is internal to Candor.
                     maxLength: 8192
+                    type: string
+                  runStartTime:
+                    description: |-
+                      runStartTime is the time when the workload was created. This field is set only for a Job, a Pod or a custom resource that may be
+                      a run. Below the limit of closed Findings, Candor deletes no Finding early without this field.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   scoredRatings:
                     description: scoredRatings holds the highest rating of each vulnerability

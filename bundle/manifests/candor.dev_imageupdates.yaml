@@ -1108,6 +1108,16 @@ spec:
                     maxLength: 253
                     type: string
                 type: object
+              endedTags:
+                description: endedTags lists the releases beyond the policy's scope
+                  whose series has ended, judging by their build dates. Candor does
+                  not name them.
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -1954,10 +1964,15 @@ spec:
                     description: branch is the branch that contains the change.
                     maxLength: 253
                     type: string
+                  breaksRules:
+                    description: |-
+                      breaksRules is true if Candor's commit lacks the titlePrefix or the signOff from fixes.rules. If a check fails, Candor then replaces
+                      the pull request.
+                    type: boolean
                   caveat:
                     description: |-
-                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, ChecksFailed or ChecksUnreadable. It is set if the open pull request
-                      should not be merged as it is, and Candor cannot close, correct or yet replace it.
+                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, Retargeted, Retitled, ChecksFailed or ChecksUnreadable. It is set
+                      if the open pull request should not be merged as it is, and Candor cannot close, correct or yet replace it.
                     maxLength: 64
                     type: string
                   checks:
@@ -1990,7 +2005,8 @@ spec:
                     type: string
                   commit:
                     description: commit is the latest commit of the branch when Candor
-                      first saw the pull request.
+                      first saw the pull request, or after the server has updated
+                      the branch.
                     maxLength: 64
                     type: string
                   declinedPullRequests:
@@ -2055,6 +2071,11 @@ spec:
                     description: inputsHash lets Candor detect that the proposal or
                       the settings have changed. The format is internal to Candor.
                     maxLength: 64
+                    type: string
+                  judgedBranch:
+                    description: judgedBranch is the base branch for which Candor
+                      has judged the pull request.
+                    maxLength: 253
                     type: string
                   judgedCommit:
                     description: |-
@@ -2304,6 +2325,10 @@ spec:
                       the title or description. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  title:
+                    description: title is the title that Candor gave the pull request.
+                    maxLength: 256
+                    type: string
                   url:
                     description: url is the address of the pull request.
                     maxLength: 2048
@@ -2337,6 +2362,35 @@ spec:
                     - reason
                     - startTime
                     type: object
+                type: object
+              readiness:
+                description: |-
+                  readiness has the dated evidence for merging the open pull request. This field is unset if the pull request needs a person or has an
+                  objection.
+                properties:
+                  candidateHash:
+                    description: candidateHash identifies the images and the scan
+                      that were checked. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  checkTime:
+                    description: checkTime is the time of the latest check.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  endTime:
+                    description: |-
+                      endTime is the time after which the pull request is no longer ready, unless another check succeeds. Compare it with your own clock.
+                      This field is unset if the pull request is not ready.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  message:
+                    description: message is the cause if the latest check has failed.
+                    maxLength: 1024
+                    type: string
+                required:
+                - checkTime
                 type: object
               registryCheck:
                 description: registryCheck is the most recent search for candidates.
@@ -2383,6 +2437,16 @@ spec:
                       the running tag, or lists fewer than 20 tags, as a pull-through
                       cache does.
                     type: boolean
+                  pinnedRepositories:
+                    description: pinnedRepositories lists the images that the candidate
+                      versions of the chart set by digest, so that a moved tag cannot
+                      change them.
+                    items:
+                      maxLength: 512
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
                       chart's release or source has changed. The format is internal

@@ -409,12 +409,12 @@ spec:
               pullRequestRateLimit:
                 description: |-
                   pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
-                  If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+                  Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
                 properties:
                   maxPullRequests:
-                    description: maxPullRequests is the maximum number of pull requests
-                      per window. One namespace can use half of the cluster's limit,
-                      rounded up.
+                    description: |-
+                      maxPullRequests is the maximum number of pull requests per window. One namespace can use half of the cluster's limit, rounded up.
+                      If this field is unset, the default limits apply, including those for exploits.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
@@ -428,8 +428,6 @@ spec:
                     maximum: 2147483647
                     minimum: 60
                     type: integer
-                required:
-                - maxPullRequests
                 type: object
               suppression:
                 description: suppression configures how long Suppressions can remain

@@ -234,15 +234,17 @@ spec:
                     minimum: 0
                     type: integer
                   applying:
-                    description: applying is the number of matched collectors that
-                      have not loaded their current configuration yet.
+                    description: |-
+                      applying is the number of matched collectors that have not confirmed their current configuration yet. A collector's report
+                      counts from 2 minutes after a change.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   errors:
-                    description: errors lists up to three errors that Candor attributes
-                      to this pipeline, most frequent first.
+                    description: |-
+                      errors lists up to three errors that Candor attributes to this pipeline, most frequent first. An error remains after a failed poll
+                      and after its collector stops.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -264,6 +266,14 @@ spec:
                             by the collectors.
                           maxLength: 512
                           type: string
+                        suspects:
+                          description: |-
+                            suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
+                            this pipeline is one of several suspects.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
                       required:
                       - collectors
                       - exampleCollectorID
@@ -336,6 +346,14 @@ spec:
                             by the collectors.
                           maxLength: 512
                           type: string
+                        suspects:
+                          description: |-
+                            suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
+                            this pipeline is one of several suspects.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
                       required:
                       - collectors
                       - exampleCollectorID

@@ -1271,7 +1271,7 @@ spec:
         path: ownerLabel
       - description: |-
           pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
-          If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+          Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
         displayName: Pull request limit
         path: pullRequestRateLimit
       - description: suppression configures how long Suppressions can remain in effect.
@@ -1673,7 +1673,7 @@ spec:
         path: providers
       - description: |-
           pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
-          If this field is unset, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+          Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
         displayName: Pull request budget
         path: pullRequestBudget
       - description: sinks lists the destinations for notifications.
