@@ -90,7 +90,8 @@ func TestADividedDigestWithEventsKeepsItsSteps(t *testing.T) {
 
 	var steps, events int
 	for _, part := range splitUntil(digest, func(m Message) bool { return len(m.Steps)+len(m.Events) == 1 }) {
-		g.Expect(part.Kind == sinkformat.KindDigest).To(Equal(len(part.Steps) == 1), "only a digest prints steps")
+		isDigest := part.Kind == sinkformat.KindDigest
+		g.Expect(isDigest).To(Equal(len(part.Steps) == 1), "only a digest prints steps")
 		steps, events = steps+len(part.Steps), events+len(part.pending)
 	}
 	g.Expect([]int{steps, events}).To(HaveEach(2))

@@ -72,9 +72,12 @@ func TestReadyIsADatedClaim(t *testing.T) {
 
 			row := ReadRecorded(u).At(noon)
 			g.Expect(row.Reason).To(Equal(test.atNoon))
-			g.Expect(row.Effect == Allow).To(Equal(test.atNoon == ready))
+			mayMerge := row.Effect == Allow
+			g.Expect(mayMerge).To(Equal(test.atNoon == ready))
+
 			g.Expect(ReadRecorded(u).At(time.Time{}).Reason).To(Equal(test.inMessage))
-			g.Expect(ReadState(u) == candorv1alpha1.UpdatePullRequestOpen).To(Equal(test.inMessage == ready))
+			isAnnounced := ReadState(u) == candorv1alpha1.UpdatePullRequestOpen
+			g.Expect(isAnnounced).To(Equal(test.inMessage == ready))
 
 			isWorthRenewing := test.atNoon == ready || test.atNoon == unconfirmed
 			g.Expect(FindClaimed(u) != nil).To(Equal(isWorthRenewing))
@@ -116,7 +119,8 @@ func TestAnOfferIsNotReadyOnceItsCandidateHasAnotherResult(t *testing.T) {
 		g.Expect(IsTagCheckDue(u, FindClaimed(u), noon)).To(Equal(!test.isReady), name)
 
 		u.Status.Readiness = NewReadiness(u, FindClaimed(u), TagCheck{}, noon)
-		g.Expect(ReadRecorded(u).At(noon).Effect == Allow).To(Equal(test.isReady), name)
+		mayMerge := ReadRecorded(u).At(noon).Effect == Allow
+		g.Expect(mayMerge).To(Equal(test.isReady), name)
 		g.Expect(IsTagCheckDue(u, FindClaimed(u), noon)).To(BeFalse(), name)
 	}
 }
