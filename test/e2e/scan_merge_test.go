@@ -105,7 +105,7 @@ var _ = Describe("The guide's job that merges fixes", Label("trivy", "scan"), fu
 		waitForRow(ctx, namespace, And(HaveField("State", "NeedsPerson"), HaveField("PullRequest", next.URL)))
 		for range 3 {
 			waitForGitCheck(ctx, namespace)
-			Expect(job.run(ctx)).To(ContainSubstring("Skipped " + next.URL + ": it is not ready."))
+			Expect(job.run(ctx)).To(ContainSubstring("Skipped " + next.URL + ": it is not ready (EarlierDecline)."))
 		}
 		Expect(repository.File("main", manifestPath)).To(Equal(original))
 	})
