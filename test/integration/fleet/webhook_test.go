@@ -109,7 +109,7 @@ func exampleCollector(namespace, id string, attributes map[string]string) *fleet
 
 func examplePipeline(namespace string, matchers ...string) *fleetmanagementv1alpha1.Pipeline {
 	return &fleetmanagementv1alpha1.Pipeline{
-		ObjectMeta: exampleMeta(namespace), Spec: fleetmanagementv1alpha1.PipelineSpec{Contents: "example { }", Matchers: matchers},
+		ObjectMeta: exampleMeta(namespace), Spec: fleetmanagementv1alpha1.PipelineSpec{Contents: "sample { }", Matchers: matchers},
 	}
 }
 
