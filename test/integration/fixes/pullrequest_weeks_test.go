@@ -378,4 +378,4 @@ var _ = DescribeTable("The job merges all fixes, on current evidence and against
 
 	AddReportEntry("events", w.counts)
 	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
-}, Entry("with the seed 1", 1), Entry("with the seed 2", 2))
+}, Entry("with the seed 1", 1), Entry("with the seed 2", Label("long"), 2))

@@ -150,7 +150,7 @@ func TestTheOriginalTitleIsKnownAfterARestoreOrAnUpgrade(t *testing.T) {
 	f.edits = newEdits()
 	u := f.openFor(better("1.0.5", 0))
 
-	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "Another cluster has revised this text." })
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "Another cluster has revised this text.\n" + p.Body })
 	f.settle(poll, u)
 	f.editStatus(u, func() { u.Status.PullRequest.Title = "" })
 	f.settle(poll, u)
