@@ -10,8 +10,8 @@ import "k8s.io/apimachinery/pkg/util/version"
 // version.
 var UnchangedSince = map[string]string{
 	"admission.yaml":  "0.5.0",
-	"monitoring.yaml": "0.11.0",
-	"openshift.yaml":  "0.11.0",
+	"monitoring.yaml": "0.12.0",
+	"openshift.yaml":  "0.12.0",
 }
 
 // isFileCurrent reports whether applying the manager's own version of a release file would change nothing. A newer file is not current,
