@@ -26,6 +26,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/needs"
 )
 
@@ -379,3 +380,35 @@ var _ = DescribeTable("The job merges all fixes, on current evidence and against
 	AddReportEntry("events", w.counts)
 	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
 }, Entry("with the seed 1", 1), Entry("with the seed 2", Label("long"), 2))
+
+var _ = It("renews a ready pull request with one scan a day, and without a message", Label("scenario"), func(ctx SpecContext) {
+	w := startWeeks(ctx, 1)
+	s := w.services[0]
+
+	// A deadline would cause messages of its own.
+	const withSink = `{"spec": {"deadlines": null, "sinks": [{"name": "chat", "type": "Slack", "url": %q}]}}`
+	sink := fmt.Appendf(nil, withSink, sinks.URL(sinkserver.Slack, s.name))
+	Expect(cluster.Client.Patch(ctx, w.policy.DeepCopy(), client.RawPatch(types.MergePatchType, sink))).To(Succeed())
+	countMessages := func() int {
+		return len(slices.DeleteFunc(sinks.Requests(), func(r *sinkserver.Request) bool { return !strings.Contains(r.Path, s.name) }))
+	}
+
+	w.discloseAndFix(ctx, s)
+	for range 6 {
+		w.pass(ctx, time.Hour)
+	}
+	Expect(w.listOpen(s)).To(HaveLen(1))
+	Expect(countMessages()).NotTo(BeZero())
+
+	jobs := w.scannedJobs.Len()
+	messages := countMessages()
+	writes := w.git.Writes()
+	for range 3 * 4 {
+		w.pass(ctx, 6*time.Hour+time.Minute)
+	}
+
+	Expect(w.scannedJobs.Len()-jobs).To(Equal(3*2), "each day's scan has a Job for the running image, and one for the new image")
+	Expect(countMessages()).To(Equal(messages))
+	Expect(w.git.Writes()).To(Equal(writes))
+	Expect(runPlugin(ctx, "updates", "-n", s.name)).To(ContainSubstring("ReadyToMerge"))
+})
