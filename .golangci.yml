@@ -43,8 +43,8 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/health, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/health, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
         findings-below-fixes:
           files: ["${base-path}/internal/findings/**"]
@@ -57,19 +57,19 @@ linters:
         notify-below-triage:
           files: ["${base-path}/internal/{findings,fixes,notify}/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: lower layers must not import higher layers}
         triage-below-health:
-          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage}/**"]
+          files: ["${base-path}/internal/{findings,fixes,notify,fleet,inspect/triage}/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/health, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/health, desc: lower layers must not import higher layers}
         domains-below-migrate:
-          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage,health}/**", "!$test"]
+          files: ["${base-path}/internal/{findings,fixes,notify,fleet,inspect/triage,inspect/health}/**", "!$test"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/migrate, desc: "migrate accesses the cluster, so only controllers call it"}
         findings:
-          files: ["${base-path}/internal/{findings,fixes,notify,triage}/**", "${base-path}/cmd/candor-render/**"]
+          files: ["${base-path}/internal/{findings,fixes,notify,inspect/triage}/**", "${base-path}/cmd/candor-render/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
@@ -78,9 +78,9 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: sigs.k8s.io/controller-runtime, desc: domain packages must not access the cluster}
         health:
-          files: ["${base-path}/internal/health/**"]
+          files: ["${base-path}/internal/inspect/health/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
@@ -93,7 +93,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: the domains are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/triage, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
@@ -109,8 +109,8 @@ linters:
           files: ["${base-path}/internal/controller/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/test/suite, desc: specs that start a manager belong in test/integration}
-          - {pkg: github.com/candor-dev/candor/test/findingsuite, desc: specs that start a manager belong in test/integration}
+          - {pkg: github.com/candor-dev/candor/test/support/suite, desc: specs that start a manager belong in test/integration}
+          - {pkg: github.com/candor-dev/candor/test/support/findingsuite, desc: specs that start a manager belong in test/integration}
         controllers:
           files: ["${base-path}/internal/controller/**", "!$test"]
           deny:
@@ -135,7 +135,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: the API groups are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/triage, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/controller/candor, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/webhook/candor, desc: the API groups are independent of each other}
@@ -197,7 +197,7 @@ linters:
       - name: unused-parameter
       - name: var-naming
     staticcheck:
-      dot-import-whitelist: [github.com/onsi/ginkgo/v2, github.com/onsi/gomega, github.com/candor-dev/candor/test/findingsuite]
+      dot-import-whitelist: [github.com/onsi/ginkgo/v2, github.com/onsi/gomega, github.com/candor-dev/candor/test/support/findingsuite]
   exclusions:
     generated: strict
     presets: [std-error-handling]

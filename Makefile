@@ -59,7 +59,7 @@ ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
 TESTFLAGS ?= -timeout 30m -vet=off
 SPECS := '^TestSpecs$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
-MODULES := . hack/compat/olm test/checks test/controlplane test/scaninput
+MODULES := . hack/compat/olm test/checks test/controlplane test/support/scaninput
 TOOL_MODULES := $(dir $(wildcard hack/tools/*/go.mod hack/tools/*/*/go.mod))
 
 # Every build uses the same flags so that Go compiles each package only once. The race detector requires CGO_ENABLED=1.
@@ -273,7 +273,7 @@ gitops-cases: ## Find the edit for each repository in the folders of CASES (defa
 
 .PHONY: golden
 golden: ## Recreate the testdata/messages.golden files
-	@$(control_plane); packages=$$($(call packages_with,'/test/golden"',api cmd config hack internal test)); \
+	@$(control_plane); packages=$$($(call packages_with,'/test/support/golden"',api cmd config hack internal test)); \
 		find api cmd config hack internal test -path '*/testdata/messages.golden' -delete; \
 		CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(SPECS) $$packages
 
@@ -313,11 +313,11 @@ bench: ## Measure the time, API requests and memory needed to process 10,000 rep
 
 .PHONY: bench-ui
 bench-ui: kubectl-candor ## Measure the plugin and its pages with 10,000 Findings; needs kubectl; PLUGINS="PATH ..." compares binaries
-	@$(control_plane); PLUGINS='$(or $(PLUGINS),$(CURDIR)/bin/kubectl-candor)' go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/plugin
+	@$(control_plane); PLUGINS='$(or $(PLUGINS),$(CURDIR)/bin/kubectl-candor)' go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/inspect/plugin
 
 .PHONY: bench-preview
 bench-preview: kubectl-candor ## Compare the preview of 10,000 reports with kubectl; needs Linux and kubectl
-	@$(control_plane); PLUGINS='$(CURDIR)/bin/kubectl-candor' go test $(TESTFLAGS) -run '^$$' -bench Preview -benchtime 3x ./internal/plugin
+	@$(control_plane); PLUGINS='$(CURDIR)/bin/kubectl-candor' go test $(TESTFLAGS) -run '^$$' -bench Preview -benchtime 3x ./internal/inspect/plugin
 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables

@@ -6,7 +6,7 @@ updates:
   groups:
     actions: {patterns: ["*"]}
 - package-ecosystem: gomod
-  directories: [/, /hack/tools/*, /test/checks, /test/scaninput]
+  directories: [/, /hack/tools/*, /test/checks, /test/support/scaninput]
   schedule: {interval: monthly}
   groups:
     modules: {patterns: ["*"]}

@@ -101,7 +101,7 @@ install_argocd() {
 # test/e2e/e2e_suite_test.go describes the variables.
 prepare_scan_tests() {
   local gateway
-  CGO_ENABLED=0 go build -C test/scaninput -ldflags '-s -w' -o ../../bin/scaninput .
+  CGO_ENABLED=0 go build -C test/support/scaninput -ldflags '-s -w' -o ../../../bin/scaninput .
   go build -o bin/forward ./test/e2e/forward
   # Go's source code has more than 100 MB, in enough files to keep Trivy busy.
   tar --create --file "$work/large.tar" --directory "$(go env GOROOT)" src

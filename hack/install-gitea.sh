@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Gitea from conda-forge for the tests, unless it is in PATH. test/gitea looks for it in the same directory.
+# Installs Gitea from conda-forge for the tests, unless it is in PATH. test/support/gitea looks for it in the same directory.
 set -euo pipefail
 target=$HOME/.cache/candor/gitea-1.25.5
 

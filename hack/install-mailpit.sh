@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Mailpit from conda-forge for the tests, unless it is in PATH. test/mailpit looks for it in the same directory.
+# Installs Mailpit from conda-forge for the tests, unless it is in PATH. test/support/mailpit looks for it in the same directory.
 set -euo pipefail
 target=$HOME/.cache/candor/mailpit-1.30.1
 

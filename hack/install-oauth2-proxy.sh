@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs oauth2-proxy from conda-forge for the tests, unless it is in PATH. test/needs looks for it in the same directory.
+# Installs oauth2-proxy from conda-forge for the tests, unless it is in PATH. test/support/needs looks for it in the same directory.
 set -euo pipefail
 target=$HOME/.cache/candor/oauth2-proxy-7.15.1
 

@@ -26,7 +26,7 @@ import (
 	"k8s.io/utils/clock"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/candor-dev/candor/internal/ui/sharedpage"
+	"github.com/candor-dev/candor/internal/inspect/ui/sharedpage"
 )
 
 // gcPercent replaces Go's default of 100. Nearly all memory holds the cluster's resources, so the default would double it for little gain.

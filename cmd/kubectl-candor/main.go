@@ -16,7 +16,7 @@ import (
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // authentication plugins for kubeconfig files
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/candor-dev/candor/internal/plugin"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
 )
 
 // version is set at build time for releases.

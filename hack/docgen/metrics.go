@@ -14,8 +14,8 @@ import (
 
 	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/exporter"
+	"github.com/candor-dev/candor/internal/controller/candor/imageupdate"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/update"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/receiver"
@@ -29,7 +29,7 @@ var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variable
 func metricsPage() (string, error) {
 	var rows table
 	collectors := slices.Concat(metrics.NewMetrics(nil).Collectors(), llm.NewMetrics().Collectors(), fleetcontroller.NewMetrics().Collectors(), client.NewMetrics().Collectors(),
-		receiver.NewMetrics(nil).Collectors(), pullrequest.NewMetrics().Collectors(), update.NewMetrics().Collectors(),
+		receiver.NewMetrics(nil).Collectors(), pullrequest.NewMetrics().Collectors(), imageupdate.NewMetrics().Collectors(),
 		[]prometheus.Collector{&exporter.Exporter{}})
 	for _, collector := range collectors {
 		descriptions := make(chan *prometheus.Desc, 16)

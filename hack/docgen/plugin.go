@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/candor-dev/candor/internal/plugin"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
 )
 
 // flagInText matches a flag in help text, such as -A, -o json or --dry-run=client, and the space before it.

@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/plugin"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
 )
 
 // Examples are exempt, so that users can copy each as one line.

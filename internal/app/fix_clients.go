@@ -11,16 +11,16 @@ import (
 	"k8s.io/client-go/discovery"
 
 	"github.com/candor-dev/candor/internal/cluster/chartsource"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/origins"
+	"github.com/candor-dev/candor/internal/controller/candor/imageupdate"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
-	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 )
 
 // fixClients holds the clients of the imageupdate and pullrequest controllers. Each exists once, so that its rate limit, its pauses and its
@@ -28,13 +28,13 @@ import (
 type fixClients struct {
 	registries *registry.Client
 	charts     *chartsource.Opener
-	origins    *deployers.Reader
-	discovery  *deployers.Discovery
+	origins    *origins.Reader
+	discovery  *origins.Discovery
 	scanAPIs   map[string]*apiscan.Runner
 	// git is nil if the pullrequest controller is disabled.
 	git *gitaccess.Client
 
-	updateMetrics      *update.Metrics
+	updateMetrics      *imageupdate.Metrics
 	pullRequestMetrics *pullrequest.Metrics
 }
 
@@ -50,8 +50,8 @@ func (b *builder) newFixClients() (fixClients, error) {
 	c := fixClients{
 		scanAPIs:           b.newScanAPIs(),
 		origins:            b.newOriginReader(),
-		discovery:          &deployers.Discovery{Client: apis, Clock: b.deps.Clock},
-		updateMetrics:      update.NewMetrics(),
+		discovery:          &origins.Discovery{Client: apis, Clock: b.deps.Clock},
+		updateMetrics:      imageupdate.NewMetrics(),
 		pullRequestMetrics: pullrequest.NewMetrics(),
 	}
 	c.registries, err = b.options.Fixes.newRegistry(b.deps.Clock, c.updateMetrics.CountRequest, b.caFiles...)
@@ -103,10 +103,10 @@ func (b *builder) newGitClient(c fixClients) (*gitaccess.Client, error) {
 	}, nil
 }
 
-func (b *builder) newOriginReader() *deployers.Reader {
-	reader := &deployers.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
+func (b *builder) newOriginReader() *origins.Reader {
+	reader := &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
 	if name := b.options.PullRequests.HubSecret; name != "" {
-		reader.Hub = &deployers.Hub{
+		reader.Hub = &origins.Hub{
 			Secrets: b.secrets, NewClient: b.newHubClient, Clock: b.deps.Clock,
 			Secret: types.NamespacedName{Namespace: b.providers.ClusterNamespace, Name: name},
 		}
@@ -121,6 +121,6 @@ func (b *builder) newHubClient(ca []byte) (*http.Client, error) {
 		return nil, err
 	}
 	return egress.NewClient(egress.Options{
-		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: ca, CAFiles: b.caFiles, MaxBody: deployers.MaxHubResponse,
+		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: ca, CAFiles: b.caFiles, MaxBody: origins.MaxHubResponse,
 	})
 }

@@ -12,7 +12,7 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/controller/candor/update"
+	updatecontroller "github.com/candor-dev/candor/internal/controller/candor/imageupdate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
@@ -92,7 +92,7 @@ func (o *FixesOptions) validate() error {
 
 func addImageUpdates(b *builder, workers int) error {
 	c, clk := b.mgr.GetClient(), b.deps.Clock
-	charts := update.Charts{
+	charts := updatecontroller.Charts{
 		Finder: chartupdate.NewFinder(b.fixes.charts.Charts, b.deps.Renderer), Opener: b.fixes.charts,
 		Capabilities: b.fixes.discovery.Capabilities, Git: b.fixes.git,
 	}
@@ -100,14 +100,14 @@ func addImageUpdates(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
-	sources := update.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
-	r := &update.Reconciler{
+	sources := updatecontroller.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
+	r := &updatecontroller.Reconciler{
 		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts, ScanAPIs: b.fixes.scanAPIs,
 		Platforms: platforms, Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
 		Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}
-	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
+	orphans := &updatecontroller.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
-		(&update.InventoryReconciler{Sources: sources, Origins: r.Origins}).SetupWithManager(b.mgr, b.controllerOptions(1)),
+		(&updatecontroller.InventoryReconciler{Sources: sources, Origins: r.Origins}).SetupWithManager(b.mgr, b.controllerOptions(1)),
 		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

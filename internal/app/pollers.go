@@ -25,7 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/fixes/apiscan"
+	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 )
 
 // maxPollBytes is the maximum size of a response. Providers decode a response while it arrives, and limit the size of each item.

@@ -11,7 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
-	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 )
 
@@ -28,7 +28,7 @@ type PullRequestOptions struct {
 func (o *PullRequestOptions) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.PollInterval, "pull-request-poll-interval", 15*time.Minute,
 		"Interval between checks of each open pull request and its base branch. The minimum is 1s.")
-	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(deployers.DefaultArgoNamespaces, ","),
+	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(origins.DefaultArgoNamespaces, ","),
 		"Comma-separated list of the namespaces in which Candor looks for the Argo CD Application that deploys a workload.")
 	fs.StringVar(&o.HubSecret, "argocd-hub-secret", "",
 		"Name of a Secret in the cluster resource namespace for an Argo CD in another cluster. Its key kubeconfig has a read-only kubeconfig "+

@@ -29,7 +29,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/app/webhookcert"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 func TestReceiverOptionsAreValidated(t *testing.T) {

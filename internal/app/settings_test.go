@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	xproxy "golang.org/x/net/http/httpproxy"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 type keys = map[string]string

@@ -17,8 +17,8 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 func TestEveryControllerCanBeDisabled(t *testing.T) {

@@ -20,8 +20,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/bodies"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 func alertmanagerTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {

@@ -16,10 +16,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func asClusterPolicy(p *candorv1alpha1.SignalPolicy) {

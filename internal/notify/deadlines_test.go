@@ -12,7 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 var firstScan = noon.Add(-2 * day)

@@ -19,10 +19,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/scans"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/scans"
 )
 
 var zlibCVE = findings.Entry{ID: "CVE-2026-9999", Rank: findings.Critical, Package: "zlib", Installed: "1.3.0", Fixed: "1.3.1"}

@@ -13,9 +13,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 // newChannel returns a chat sink that knows the workloads api and web with the given entries from its summary.

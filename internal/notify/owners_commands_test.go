@@ -11,7 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
+	"github.com/candor-dev/candor/test/support/bodies"
 )
 
 func TestATeamsMessageNamesOnlyItsOwnNamespaces(t *testing.T) {

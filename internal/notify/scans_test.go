@@ -20,9 +20,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/scans"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/scans"
 )
 
 const day = 24 * time.Hour

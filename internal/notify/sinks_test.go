@@ -12,8 +12,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 func sinkStatus(name string, status metav1.ConditionStatus, reason, message string) candorv1alpha1.SinkStatus {

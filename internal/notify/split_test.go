@@ -14,8 +14,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/support/bodies"
 )
 
 // splitUntil returns the parts of m that a sink accepts.

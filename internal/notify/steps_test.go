@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func withManualSync(u candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdate {

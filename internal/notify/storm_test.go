@@ -11,8 +11,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/support/bodies"
 )
 
 func TestOneCVEInManyWorkloadsIsOneMessageInEveryFormat(t *testing.T) {

@@ -20,9 +20,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/bodies"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 // timeline changes Findings as the controllers do, and delivers the messages for one sink. The sink received its summary an hour ago.

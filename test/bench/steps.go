@@ -20,11 +20,11 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 const (

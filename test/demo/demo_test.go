@@ -18,7 +18,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 func TestDemo(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/test/browser"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
+	"github.com/candor-dev/candor/test/support/browser"
 )
 
 // servePage records three months of history and runs `kubectl candor ui` until ctx is canceled. It returns the address of the page.

@@ -20,8 +20,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // essentialLine matches the lines of a pull request's description that the demo shows.

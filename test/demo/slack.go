@@ -18,8 +18,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/notify"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // showBudget demonstrates that Candor stops generating explanations for new Findings once the LLM budget is exhausted.

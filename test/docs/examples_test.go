@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 const (

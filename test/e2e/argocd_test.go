@@ -25,9 +25,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/formats/imagename"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/gitea"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // argoApplication has no syncPolicy, so it has Argo CD's default of manual sync. All resources are named after the destination.

@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/test/docs"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // docsPlan is the schema of testdata/docs.yaml. See that file for a description of each field.

@@ -28,9 +28,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 const signalKey = "key-of-the-signals"

@@ -18,8 +18,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // releasedDir contains the released commit and its manager. "make released-build" creates it.

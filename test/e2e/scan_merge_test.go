@@ -19,8 +19,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/docs"
-	"github.com/candor-dev/candor/test/gitea"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 var _ = Describe("The guide's job that merges fixes", Label("trivy", "scan"), func() {

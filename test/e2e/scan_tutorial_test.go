@@ -18,8 +18,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/test/docs"
-	"github.com/candor-dev/candor/test/gitea"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // installChart takes the tutorial's step 3 with the image under test.

@@ -15,7 +15,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 // installPlugin makes "kubectl candor" available until the spec ends.

@@ -25,7 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 const (

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/llama"
+	"github.com/candor-dev/candor/test/support/llama"
 )
 
 func main() {

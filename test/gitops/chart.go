@@ -24,7 +24,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 // chartPrefix starts the results of a case that tests a chart.

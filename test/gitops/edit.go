@@ -14,11 +14,11 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 const kubeVersion = "v1.34.0"
@@ -103,13 +103,13 @@ func (c *testCase) describe(o *origin.Origin, proposal *candorv1alpha1.Candidate
 	u := &candorv1alpha1.ImageUpdate{}
 	u.Spec.Image = c.image
 	u.Status.Proposal = proposal
-	u.Status.Coupling = gitops.Coupling(u, found)
-	found = gitops.CheckCoupling(u, found)
+	u.Status.Coupling = pullrequest.Coupling(u, found)
+	found = pullrequest.CheckCoupling(u, found)
 	if found.Outcome != manifest.Found {
 		return refusal(string(found.Outcome), found.Message)
 	}
 	lines := changedLines(c.files, found.Edits)
-	r := result{names: []string{string(found.Outcome), lines}, summary: lines, description: gitops.Body(gitops.Description{Update: u, Origin: o, Edit: found})}
+	r := result{names: []string{string(found.Outcome), lines}, summary: lines, description: pullrequest.Body(pullrequest.Description{Update: u, Origin: o, Edit: found})}
 	if !found.IsVerified {
 		r.summary += " (not verified)"
 	}

@@ -21,7 +21,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func startCluster(t *testing.T) *Cluster {

@@ -10,7 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func TestCheckAssetsDir(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 // giteaJob is a job for a real Gitea. Its user can write, and is no administrator. Pull requests 1 and 2 update "web" and "db".

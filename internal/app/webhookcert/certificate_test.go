@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 var start = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)

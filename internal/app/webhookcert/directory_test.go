@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/open-policy-agent/cert-controller/pkg/rotator"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 // newPEM returns a PEM-encoded certificate and key for the given DNS name. The certificate is signed by a throwaway CA.

@@ -17,9 +17,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/fixes/apiscan"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
+	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 )
 
 const (
@@ -53,7 +53,7 @@ func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Setting
 		}
 		return nil, nil
 	}
-	key := gitops.Hash(settings)
+	key := pullrequest.Hash(settings)
 	if cached, isCached := c.results.Get(key); isCached {
 		return cached.([]string), nil
 	}

@@ -16,7 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/chartsource"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -37,7 +37,7 @@ type Client struct {
 	HTTP     *http.Client
 	Secrets  *secrets.Secrets
 	Clock    clock.PassiveClock
-	Origins  *deployers.Reader
+	Origins  *origins.Reader
 	Renderer *render.Renderer
 	Charts   *chartsource.Opener
 	// Capabilities returns the version and the APIs of the cluster, on which charts can depend.

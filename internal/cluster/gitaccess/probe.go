@@ -14,8 +14,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -79,7 +79,7 @@ func (p *Prober) Probe(ctx context.Context, settings *imageupdate.Settings, allo
 		return Access{fault.Of(missing[0], "").Reason, errors.Join(missing...).Error()}, nil
 	}
 
-	key := gitops.Hash(settings.UID, repo, credentials)
+	key := pullrequest.Hash(settings.UID, repo, credentials)
 	cached, _ := p.probes.Get(key)
 	last, _ := cached.(probe)
 	now := p.git.Clock.Now()
@@ -107,11 +107,11 @@ func chooseRepository(settings *imageupdate.Settings) *candorv1alpha1.GitOpsRepo
 		if !strings.Contains(entry, "://") {
 			entry = "https://" + entry
 		}
-		if repo := gitops.ListedRepository(settings, entry); repo != nil && !strings.Contains(entry, "*") {
+		if repo := pullrequest.ListedRepository(settings, entry); repo != nil && !strings.Contains(entry, "*") {
 			return repo
 		}
 	}
-	return gitops.GitServer(settings)
+	return pullrequest.GitServer(settings)
 }
 
 func (s *Session) tryRead(ctx context.Context, options forge.Options) Access {

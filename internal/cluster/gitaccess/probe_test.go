@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 var readme = map[string]string{"README.md": "# Deploy\n"}

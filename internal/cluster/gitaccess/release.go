@@ -10,8 +10,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -33,7 +33,7 @@ func (s *Session) QueryForEdit(ctx context.Context, q manifest.Query) (manifest.
 		return q, err
 	}
 	source := q.Sources[0]
-	if chart := gitops.Subject(s.Update).Chart; chart != nil {
+	if chart := pullrequest.Subject(s.Update).Chart; chart != nil {
 		source = o.SourceForChart(chart.CurrentVersion)
 	}
 	if o.AssumedDefault != "" && source.Optional > 0 {
@@ -63,7 +63,7 @@ func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Con
 	image := s.Update.Spec.Image
 	q := s.InTarget(manifest.Query{
 		Current:   manifest.Image{Repository: path.Join(image.Registry, image.Repository), Tag: image.Tag, Digest: image.Digest},
-		Namespace: s.Update.Namespace, Paths: gitops.Paths(s.Target.Repo),
+		Namespace: s.Update.Namespace, Paths: pullrequest.Paths(s.Target.Repo),
 	})
 	tree := s.Tree()
 	if len(q.Sources) == 0 && s.Target.Repo.YAMLPath == "" {
@@ -88,7 +88,7 @@ func (s *Session) findRoots(
 		return nil, err
 	}
 	retry := s.Update.Annotations[candorv1alpha1.AnnotationRetry]
-	key := gitops.Hash(s.RepositoryHash, s.Head, q, retry)
+	key := pullrequest.Hash(s.RepositoryHash, s.Head, q, retry)
 	if cached, isCached := s.caches().roots.Get(key); isCached {
 		return cached, nil
 	}

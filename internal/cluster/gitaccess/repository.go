@@ -13,8 +13,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 func (s *Session) secret() client.ObjectKey {
@@ -53,7 +53,7 @@ func (s *Session) connect(ctx context.Context) error {
 	if s.Base, err = s.resolveBase(ctx, api.String()); err != nil {
 		return err
 	}
-	s.RepositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), s.Base)
+	s.RepositoryHash = pullrequest.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), s.Base)
 	return nil
 }
 
@@ -82,7 +82,7 @@ func (s *Session) resolveBase(ctx context.Context, api string) (string, error) {
 
 // sharingKey limits a shared response to the session's Secret, because other credentials may have no access.
 func (s *Session) sharingKey(subject ...string) string {
-	return gitops.Hash(subject, s.Settings.Namespace, s.Target.Repo.SecretRef.Name)
+	return pullrequest.Hash(subject, s.Settings.Namespace, s.Target.Repo.SecretRef.Name)
 }
 
 // readHead returns the latest commit of the base branch.

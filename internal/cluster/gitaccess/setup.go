@@ -14,8 +14,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/formats/secrettext"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -36,7 +36,7 @@ func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []str
 	if err != nil {
 		return nil, terminal(candorv1alpha1.ReasonGitMisconfigured, "In %s, %v.", place, err)
 	}
-	if !gitops.IsAllowed(api, allowedHosts) {
+	if !pullrequest.IsAllowed(api, allowedHosts) {
 		host := strings.TrimPrefix(api.Scheme+"://"+forge.WebHost(api.Host), "https://")
 		return nil, terminal(candorv1alpha1.ReasonGitHostNotAllowed,
 			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)
@@ -60,11 +60,11 @@ func readCredentials(ctx context.Context, store *secrets.Secrets, name client.Ob
 		if err != nil {
 			return "", misconfigured("In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
 		}
-		return gitops.Hash(secret), nil
+		return pullrequest.Hash(secret), nil
 	}
 	if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return "", misconfigured("Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
 			name, keyToken, keyAppID, keyAppKey)
 	}
-	return gitops.Hash(secret), nil
+	return pullrequest.Hash(secret), nil
 }

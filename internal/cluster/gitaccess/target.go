@@ -8,9 +8,9 @@ import (
 	"context"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -21,7 +21,7 @@ const defaultBaseBranch = "main"
 // Target is the place in Git that defines an ImageUpdate's workloads.
 type Target struct {
 	// Deployment has no Origin if Candor must search the repository's paths.
-	deployers.Deployment
+	origins.Deployment
 	Repo *candorv1alpha1.GitOpsRepo
 	// branch is empty for the repository's default branch.
 	branch string
@@ -36,9 +36,9 @@ type Target struct {
 // Hash changes whenever the same commit can have another rendering.
 func (t Target) Hash() string {
 	if t.Origin == nil && t.downstream != nil {
-		return gitops.Hash(t.Deployment, t.downstream)
+		return pullrequest.Hash(t.Deployment, t.downstream)
 	}
-	return gitops.Hash(t.Deployment)
+	return pullrequest.Hash(t.Deployment)
 }
 
 func (s *Session) refuse(problem *origin.Problem) *fault.Fault {
@@ -96,8 +96,8 @@ func (s *Session) IsRefused() bool {
 }
 
 // listedTarget returns the target under a ClusterSignalPolicy. Teams can create origins, so the repository must be on the policy's list.
-func (s *Session) listedTarget(d deployers.Deployment) Target {
-	recorded := Target{Repo: gitops.ListedRepository(s.Settings, s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
+func (s *Session) listedTarget(d origins.Deployment) Target {
+	recorded := Target{Repo: pullrequest.ListedRepository(s.Settings, s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
 	if d.Origin == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonOriginNotFound, s.PollInterval,
 			"No Kustomization, HelmRelease or Application in this cluster deploys the workload. If Argo CD does, set the manager's "+
@@ -109,11 +109,11 @@ func (s *Session) listedTarget(d deployers.Deployment) Target {
 		return recorded
 	}
 	git := d.Origin.Git
-	repo := gitops.ListedRepository(s.Settings, git.Repository.URL())
+	repo := pullrequest.ListedRepository(s.Settings, git.Repository.URL())
 	if repo == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonRepositoryNotAllowed, s.PollInterval,
 			"%s deploys from %.300s, which %s does not list. %s",
-			d.Origin.Ref, git.Repository, s.Settings.Describe(), gitops.AdviseOnUnlisted(s.Settings.Cluster, git.Repository))
+			d.Origin.Ref, git.Repository, s.Settings.Describe(), pullrequest.AdviseOnUnlisted(s.Settings.Cluster, git.Repository))
 		return recorded
 	}
 	return Target{Deployment: d, Repo: repo, branch: git.Branch, URL: repo.Host + "/" + git.Repository.Path}
@@ -121,17 +121,17 @@ func (s *Session) listedTarget(d deployers.Deployment) Target {
 
 // namedTarget returns the target under a SignalPolicy. It is always the base branch of gitOpsRepo, from which a team may promote changes to
 // the branch that is deployed. The origin counts only if it deploys from that repository, and not from a mirror or an artifact.
-func (s *Session) namedTarget(d deployers.Deployment) Target {
+func (s *Session) namedTarget(d origins.Deployment) Target {
 	repo, o := s.Settings.GitOpsRepo, d.Origin
 	t := Target{
-		Deployment: deployers.Deployment{Containers: s.Update.Spec.Containers, Owners: d.Owners},
+		Deployment: origins.Deployment{Containers: s.Update.Spec.Containers, Owners: d.Owners},
 		Repo:       repo, branch: cmp.Or(repo.BaseBranch, defaultBaseBranch),
 	}
 	if o == nil {
 		return t
 	}
 
-	isInRepository := gitops.IsRepository(repo, o.Git.Repository)
+	isInRepository := pullrequest.IsRepository(repo, o.Git.Repository)
 	mayDeployBase := isInRepository && cmp.Or(o.Git.Branch, t.branch) == t.branch
 	if o.Problem == nil {
 		if isInRepository {
@@ -149,7 +149,7 @@ func (s *Session) namedTarget(d deployers.Deployment) Target {
 		t.downstream = o.Source.Chain
 	}
 
-	wasSearched := s.Record.OriginHash == t.Hash() || s.Record.OriginHash == gitops.Hash(t.Deployment)
+	wasSearched := s.Record.OriginHash == t.Hash() || s.Record.OriginHash == pullrequest.Hash(t.Deployment)
 	reliesOnOrigin := s.Record.IsOpen() && !wasSearched
 	namesValue := repo.Path != "" && repo.YAMLPath != ""
 	isRefused := false

@@ -10,7 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -38,7 +38,7 @@ func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
 		repo := &candorv1alpha1.GitOpsRepo{Provider: "github", Owner: "shop", Repo: "deploy", Paths: []string{"apps"}, Path: "a.yaml", YAMLPath: c.yamlPath}
 		s := Session{Client: &Client{}, Request: Request{Update: &candorv1alpha1.ImageUpdate{}, Settings: &imageupdate.Settings{GitOpsRepo: repo}}}
 
-		target := s.namedTarget(deployers.Deployment{Origin: &origin.Origin{
+		target := s.namedTarget(origins.Deployment{Origin: &origin.Origin{
 			Git:     origin.Git{Repository: origin.Repository{Host: "github.com", Path: cmp.Or(c.repository, "shop/deploy")}, Branch: c.branch},
 			Source:  render.Source{Chain: []render.Resource{{"kind": "Application"}}},
 			Problem: c.problem,
@@ -53,7 +53,7 @@ func TestAMissingPermissionHoldsOnlyAPullRequestThatReliesOnTheGenerator(t *test
 	s := Session{Client: &Client{}, Request: Request{
 		Update: &candorv1alpha1.ImageUpdate{}, Settings: &imageupdate.Settings{GitOpsRepo: &candorv1alpha1.GitOpsRepo{}},
 	}}
-	denied := deployers.Deployment{Origin: &origin.Origin{
+	denied := origins.Deployment{Origin: &origin.Origin{
 		Source:  render.Source{Chain: []render.Resource{{"kind": "Kustomization"}}},
 		Problem: &origin.Problem{IsArtifact: true, IsDenied: true},
 	}}

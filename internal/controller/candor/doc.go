@@ -16,10 +16,10 @@
 //     and deletes unused Explanations.
 //   - notification, clusternotification (notification): a sink. Write Finding.status.notifiedStates, ImageUpdate.status.notifiedDigests,
 //     and the policy's status.sinks and Notifying condition.
-//   - imageupdate-inventory (update): a namespace. Writes ImageUpdate.spec.
-//   - imageupdate (update): an ImageUpdate. Writes the rest of its status, creates and deletes scan Jobs, and deletes obsolete
+//   - imageupdate-inventory (imageupdate): a namespace. Writes ImageUpdate.spec.
+//   - imageupdate: an ImageUpdate. Writes the rest of its status, creates and deletes scan Jobs, and deletes obsolete
 //     ImageUpdates.
-//   - imageupdate-orphans (update): Candor's namespace. Deletes the scan Jobs that no ImageUpdate lists.
+//   - imageupdate-orphans (imageupdate): Candor's namespace. Deletes the scan Jobs that no ImageUpdate lists.
 //   - pullrequest: an ImageUpdate. Writes status.pullRequest, status.coupling, the PullRequest condition and
 //     the OperatingPolicy's status.pullRequestAttempts and status.declinedVersions.
 //   - openreports (publish): a namespace. Writes the openreports.io Report named candor.

@@ -18,7 +18,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func TestParsePollInterval(t *testing.T) {

@@ -31,7 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 type fakeSource struct {

@@ -11,8 +11,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const setting = "--allow-cidrs"

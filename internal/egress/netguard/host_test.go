@@ -12,7 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 func TestCheckHost(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/test/scans"
+	"github.com/candor-dev/candor/test/support/scans"
 )
 
 // findingAfter returns an open Finding whose history has seen the given entries on the given days.

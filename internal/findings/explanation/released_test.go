@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 type storedHashes struct{ Fingerprint, Digest, Inputs, OpenAIRequest, AnthropicRequest string }

@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 // newClient returns an HTTP client with the same restrictions as the manager's client.

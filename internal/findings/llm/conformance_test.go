@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 const key = "sk-test-0123456789abcdef"

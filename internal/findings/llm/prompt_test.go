@@ -22,8 +22,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 var update = flag.Bool("update", false, "update the golden files for prompts")

@@ -13,7 +13,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func TestOnlyWhatAUserHasNotChosenToDropIsAnOmission(t *testing.T) {

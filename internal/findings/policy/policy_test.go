@@ -11,7 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func newPolicy(change func(*candorv1alpha1.SignalPolicySpec), providers ...string) candorv1alpha1.SignalPolicy {

@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/formats/sparse"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // decode returns a report as the manager's watch does.

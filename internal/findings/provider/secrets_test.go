@@ -29,9 +29,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/findings/receiver"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 const (

@@ -21,7 +21,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/findings/signing"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const (

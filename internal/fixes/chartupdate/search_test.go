@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 const pod = `apiVersion: v1

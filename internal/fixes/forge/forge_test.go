@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 const (

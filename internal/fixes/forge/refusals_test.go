@@ -13,7 +13,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 var readme = map[string]string{"notes.txt": "old"}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 const chartYAML = "apiVersion: v2\nname: web\nversion: 1.27.1\n"

@@ -15,7 +15,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 func with(q manifest.Query, change func(*manifest.Query)) manifest.Query {

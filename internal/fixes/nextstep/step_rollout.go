@@ -8,7 +8,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/rollout"
+	"github.com/candor-dev/candor/internal/fixes/obstacle"
 )
 
 // AwaitsRollout reports whether Git has a version that Candor has proposed, while the cluster still runs the vulnerable one.
@@ -20,7 +20,7 @@ func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 		isUpgrading := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonChartNotReproduced
 		return (offer != nil || isUpgrading) && !HasPullRequest(u)
 	case candorv1alpha1.ReasonImageNotInGit: // a later offer gets its pull request only after the rollout of the merged one
-		return isMerged(u) && offer != nil && offer.Version() != u.Status.PullRequest.Tag && rollout.ObstacleOf(u) != nil
+		return isMerged(u) && offer != nil && offer.Version() != u.Status.PullRequest.Tag && obstacle.Of(u) != nil
 	default:
 		return false
 	}
@@ -35,7 +35,7 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
 	step := stepOfCondition(Waiting, condition)
 	step.AwaitsRollout = true
-	step.Obstacle = rollout.ObstacleOf(u)
+	step.Obstacle = obstacle.Of(u)
 	switch {
 	case isMerged(u):
 		step.merged = u.Status.PullRequest.URL
@@ -52,7 +52,7 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	}
 	step.State = NeedsPerson
 	step.Reason = string(step.Obstacle.Cause)
-	step.body = slices.Concat(say(RoleAction, quote(rollout.AfterMerge(step.Obstacle).String())), step.body)
+	step.body = slices.Concat(say(RoleAction, quote(obstacle.AfterMerge(step.Obstacle).String())), step.body)
 	return step
 }
 
@@ -66,8 +66,8 @@ func (s Step) RolloutKey() string {
 
 // withWarning adds the origin's obstacle to a step that asks for a merge. The merge itself does no harm, so the State stays.
 func (s Step) withWarning(u *candorv1alpha1.ImageUpdate) Step {
-	if s.Obstacle = rollout.ObstacleOf(u); s.Obstacle != nil {
-		s.body = slices.Concat(s.body, say(RoleAction, quote(rollout.BeforeMerge(s.Obstacle).String())))
+	if s.Obstacle = obstacle.Of(u); s.Obstacle != nil {
+		s.body = slices.Concat(s.body, say(RoleAction, quote(obstacle.BeforeMerge(s.Obstacle).String())))
 	}
 	return s
 }

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 // expectPaused asserts that err reports a pause with the given reason and remaining duration.

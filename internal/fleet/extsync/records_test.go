@@ -16,7 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/source"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 type attrs = map[string]string

@@ -16,7 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 type syncSpec = fleetmanagementv1alpha1.ExternalAttributeSyncSpec

@@ -16,7 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*candorv1alpha1.Finding)) candorv1alpha1.Finding {

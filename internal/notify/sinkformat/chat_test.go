@@ -15,8 +15,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/support/bodies"
 )
 
 func TestTeamsAndSlackHaveTheSameWording(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify"
-	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/support/bodies"
 )
 
 var update = flag.Bool("update", false, "update the files in testdata")

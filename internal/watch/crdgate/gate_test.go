@@ -20,7 +20,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const crdName = "vulnerabilityreports.aquasecurity.github.io"

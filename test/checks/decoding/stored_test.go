@@ -24,8 +24,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 func TestStoredObjects(t *testing.T) { suite.Run(t, "Stored objects") }

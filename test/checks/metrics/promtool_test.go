@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/prometheus/model/labels"
 	"sigs.k8s.io/yaml"
 
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // promtool runs the promtool binary with the given arguments. If the command returns an error, the test fails.

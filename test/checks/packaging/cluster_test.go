@@ -22,8 +22,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // This test follows the tutorial without Flux and Trivy Operator, so it creates the Deployment and the report itself. "make e2e" runs the

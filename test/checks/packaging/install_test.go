@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // cluster holds the Kubernetes and Helm clients for a test API server.

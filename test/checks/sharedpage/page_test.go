@@ -28,10 +28,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/test/browser"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/needs"
-	"github.com/candor-dev/candor/test/scans"
+	"github.com/candor-dev/candor/test/support/browser"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/needs"
+	"github.com/candor-dev/candor/test/support/scans"
 )
 
 // sharedID is a vulnerability that both teams have.

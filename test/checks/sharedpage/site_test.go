@@ -47,7 +47,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 const (

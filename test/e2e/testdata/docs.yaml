@@ -27,7 +27,7 @@ skip:
 - webhook-server-cert
 - -n openshift-monitoring
 - kubectl top
-# Run by CI, test/demo, internal/plugin and olm_guide_test.go.
+# Run by CI, test/demo, internal/inspect/plugin and olm_guide_test.go.
 - make test
 - make demo
 - kubectl candor ui

@@ -20,8 +20,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func runPlugin(t *testing.T, args ...string) string {

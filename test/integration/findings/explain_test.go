@@ -19,9 +19,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 var _ = Describe("Explanation controller", func() {

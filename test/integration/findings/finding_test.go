@@ -15,9 +15,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 var _ = Describe("Finding controller", func() {

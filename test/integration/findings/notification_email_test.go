@@ -19,13 +19,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/health"
-	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/health"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
 	"github.com/candor-dev/candor/test/fakes/smtpserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
-	"github.com/candor-dev/candor/test/mailpit"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
+	"github.com/candor-dev/candor/test/support/mailpit"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func emailSink(name string, to ...candorv1alpha1.EmailAddress) candorv1alpha1.Sink {

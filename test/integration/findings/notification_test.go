@@ -18,11 +18,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 var _ = Describe("Notifications", func() {

@@ -16,11 +16,11 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/client-go/rest"
 
-	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/internal/preview"
-	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
+	"github.com/candor-dev/candor/internal/inspect/preview"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 // startReadOnlyProxy returns an address of the API server at which a write, or a request for Secrets or Candor's resources, fails the spec.

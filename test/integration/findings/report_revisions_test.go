@@ -19,10 +19,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 func verifiedMessage(f *candorv1alpha1.Finding) string {

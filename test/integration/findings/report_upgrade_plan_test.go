@@ -10,8 +10,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 var _ = Describe("The upgrade plan", func() {

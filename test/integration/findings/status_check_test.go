@@ -22,11 +22,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/health"
-	"github.com/candor-dev/candor/internal/plugin"
+	"github.com/candor-dev/candor/internal/inspect/health"
+	"github.com/candor-dev/candor/internal/inspect/plugin"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 // checkAfterTwoMinutes returns lines such as "Git failed [ClusterSignalPolicy platform]: MESSAGE".

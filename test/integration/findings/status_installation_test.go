@@ -14,9 +14,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 var _ = Describe("A policy after an installation with OLM", func() {

@@ -8,7 +8,7 @@ package findings_test
 import (
 	"testing"
 
-	"github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 func TestSpecs(t *testing.T) { findingsuite.Run(t, "Findings") }

@@ -20,7 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 // newVEXDocument returns a statement about curl with the given status, one about another image, and an unsupported one.

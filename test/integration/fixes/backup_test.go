@@ -23,13 +23,13 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/docs"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/needs"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/needs"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // move is an installation that moves between API servers. Its registry, Git server and sinks stay the same.

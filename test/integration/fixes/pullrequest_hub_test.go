@@ -25,8 +25,8 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/rendertest"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/rendertest"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // hubRole returns the Role from the guide.

@@ -22,8 +22,8 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/rendertest"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/rendertest"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 const web = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n      - name: app\n        image: web:"

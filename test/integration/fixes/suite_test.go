@@ -8,7 +8,7 @@ package fixes_test
 import (
 	"testing"
 
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 func TestSpecs(t *testing.T) { suite.Run(t, "Image updates and pull requests") }

@@ -31,7 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // All specs share an API server. Each spec has its own namespace, manager and fake Fleet Management server.

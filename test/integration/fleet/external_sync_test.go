@@ -27,7 +27,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 // syncInterval is the time between fetches. untilNextFetch is long enough for the next fetch to become due, even with maximum jitter.

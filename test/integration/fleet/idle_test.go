@@ -19,7 +19,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // waitUntilIdle waits until the manager has processed all earlier changes. Delayed work, such as a retry, does not start until the clock

@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // twoClusters adds a second API server and manager to an environment. Both managers share the clock and the Fleet Management server.

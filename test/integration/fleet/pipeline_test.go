@@ -25,8 +25,8 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // contents is an Alloy configuration in the format that Fleet Management returns.

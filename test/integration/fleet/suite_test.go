@@ -7,7 +7,7 @@ package fleet_test
 import (
 	"testing"
 
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 func TestSpecs(t *testing.T) { suite.Run(t, "Fleet Management") }

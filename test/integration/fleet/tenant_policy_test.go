@@ -21,8 +21,8 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 const tenantForbidden = "False/TenantForbidden"

@@ -27,8 +27,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/validation"
 	fleetwebhook "github.com/candor-dev/candor/internal/webhook/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // editorRole is a ClusterRole that allows all verbs in the fleetmanagement.grafana.com API group.

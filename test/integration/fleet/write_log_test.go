@@ -26,7 +26,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 // writeLog records the results of the current spec's writes to the API server, including the manager's writes. A cache that contains these

@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
-	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 const ownerLabel = "team"

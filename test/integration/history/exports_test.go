@@ -16,10 +16,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/suppression"
-	"github.com/candor-dev/candor/internal/load"
-	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/internal/ui"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/internal/inspect/ui"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // audit exports each month on the next day and again 90 days later, and compares both exports with the model at the end of that month.

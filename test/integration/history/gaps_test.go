@@ -9,8 +9,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func TestAWorkloadWithoutScansKeepsItsRecordBeyondTheRetention(t *testing.T) {

@@ -6,7 +6,7 @@ package history_test
 import (
 	"testing"
 
-	"github.com/candor-dev/candor/test/slow"
+	"github.com/candor-dev/candor/test/support/slow"
 )
 
 func TestMain(m *testing.M) { slow.Run(m) }

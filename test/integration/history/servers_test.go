@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // serverPrefix starts the names of the servers.

@@ -26,9 +26,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const (

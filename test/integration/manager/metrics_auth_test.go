@@ -19,8 +19,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/candor-dev/candor/internal/app/metricsauth"
-	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/kube"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 // newToken creates a ServiceAccount in t's namespace, and returns a token for it.

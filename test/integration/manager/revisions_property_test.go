@@ -19,8 +19,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
-	"github.com/candor-dev/candor/test/builder"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 // revisionModel is the true state of a revision. For a workload that controls its pods directly, a revision is a pod with an image of

@@ -7,7 +7,7 @@ package manager_test
 import (
 	"testing"
 
-	"github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 func TestSpecs(t *testing.T) { findingsuite.Run(t, "The manager") }

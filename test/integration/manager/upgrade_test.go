@@ -23,10 +23,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/receiver"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/support/builder"
+	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
 
 var _ = Describe("An upgrade", Label("scenario"), func() {

@@ -28,7 +28,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/needs"
+	"github.com/candor-dev/candor/test/support/needs"
 )
 
 // runManagerVariable is the environment variable that makes the test binary run the manager.

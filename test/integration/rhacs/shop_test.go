@@ -26,15 +26,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/gitea"
-	"github.com/candor-dev/candor/test/needs"
-	"github.com/candor-dev/candor/test/rendertest"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/needs"
+	"github.com/candor-dev/candor/test/support/rendertest"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 var (

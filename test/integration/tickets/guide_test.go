@@ -27,14 +27,14 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/docs"
 	"github.com/candor-dev/candor/test/fakes/jiraserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
-	"github.com/candor-dev/candor/test/match"
-	"github.com/candor-dev/candor/test/needs"
-	"github.com/candor-dev/candor/test/suite"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/match"
+	"github.com/candor-dev/candor/test/support/needs"
+	"github.com/candor-dev/candor/test/support/suite"
 )
 
 const (

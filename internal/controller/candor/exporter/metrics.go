@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/triage/exposure"
+	"github.com/candor-dev/candor/internal/inspect/triage/exposure"
 	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 

@@ -33,8 +33,8 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 // notificationTest is a test fixture that runs a Reconciler against a fake API server and a sink.

@@ -19,9 +19,9 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/test/fakes/smtpserver"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/mailpit"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/mailpit"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const dev, ops = "dev@example.com", "ops@example.com"

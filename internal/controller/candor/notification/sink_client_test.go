@@ -31,7 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 func newSinkClient(t *testing.T, options netguard.Options, secretReader client.Reader) *SinkClient {

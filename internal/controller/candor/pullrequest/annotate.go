@@ -17,14 +17,14 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // annotate adds the labels and the comment that the open pull request lacks. The pull request works without them, so a failure only adds
 // to the result, and the next check repeats the request.
-func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
+func (c *check) annotate(ctx context.Context, result *pullrequest.Result) error {
 	if llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (c *check) addLabels(ctx context.Context) error {
 }
 
 // commentOnOthers gives the pull requests from users and other tools their verdicts. A failure has the same effect as in annotate.
-func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) error {
+func (c *check) commentOnOthers(ctx context.Context, result *pullrequest.Result) error {
 	if !c.hasTrackedOthers || c.open == nil || llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
@@ -92,24 +92,24 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 }
 
 // commentFor omits the vulnerabilities if the policy of any image in the comment does, or cannot be read.
-func (c *check) commentFor(ctx context.Context, other *gitops.Other) *gitops.VerdictComment {
+func (c *check) commentFor(ctx context.Context, other *pullrequest.Other) *pullrequest.VerdictComment {
 	pull := c.open.find(other.Number)
-	if pull == nil || gitops.CommentFor(c.facts(), pull, true) == nil {
+	if pull == nil || pullrequest.CommentFor(c.facts(), pull, true) == nil {
 		return nil
 	}
 
 	omitsVulnerabilities := slices.ContainsFunc(c.facts().Judge(other.URL), func(r *judgment.Row) bool {
 		settings, err := cache.GetFixes(ctx, c.Client, r.Update.Namespace, c.ClusterNamespace)
-		return err != nil || settings == nil || gitops.OmitsVulnerabilities(settings)
+		return err != nil || settings == nil || pullrequest.OmitsVulnerabilities(settings)
 	})
-	return gitops.CommentFor(c.facts(), pull, omitsVulnerabilities)
+	return pullrequest.CommentFor(c.facts(), pull, omitsVulnerabilities)
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {
-	if !gitops.NeedsComment(c.record) {
+	if !pullrequest.NeedsComment(c.record) {
 		return nil
 	}
-	text, marker := gitops.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
+	text, marker := pullrequest.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
 	isAmong := func(comments []string) bool {
 		return slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) })
 	}

@@ -11,24 +11,24 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
-func (c *check) branchPrefix() string { return gitops.BranchPrefix(c.settings.Rules) }
+func (c *check) branchPrefix() string { return pullrequest.BranchPrefix(c.settings.Rules) }
 
 // findLatest returns the pull request of the last branch of a change that has one, and the number of that branch. Without a pull request,
 // the results are nil and 1.
 func (c *check) findLatest(ctx context.Context, firstBranch string) (*forge.PullRequest, int, error) {
 	var latest *forge.PullRequest
 	for n := 1; ; n++ {
-		pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, gitops.NthBranch(firstBranch, n))
+		pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, pullrequest.NthBranch(firstBranch, n))
 		switch {
 		case err != nil:
 			return nil, 0, c.git.Explain("search for pull requests", err)
 		case pull == nil:
 			return latest, max(n-1, 1), nil
-		case pull.State != forge.Closed || !gitops.IsClosedBody(pull.Body): // Candor closes a pull request before it replaces it
+		case pull.State != forge.Closed || !pullrequest.IsClosedBody(pull.Body): // Candor closes a pull request before it replaces it
 			return pull, n, nil
 		}
 		latest = pull
@@ -49,20 +49,20 @@ func (c *check) findEarlier(ctx context.Context) (first string, pull *forge.Pull
 
 // listChangeNames returns the names of the edit for each companion, and last for the image itself.
 func (c *check) listChangeNames() []string {
-	return append(gitops.CompanionNames(c.git.Base, c.edit.Result), gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
+	return append(pullrequest.CompanionNames(c.git.Base, c.edit.Result), pullrequest.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
 }
 
 // checkOtherBranches returns a fault if the value has an open pull request for another candidate, or with the default prefix. No
 // ImageUpdate records such a pull request if it belongs to another cluster, or if the status was lost in a restore.
 func (c *check) checkOtherBranches(ctx context.Context) error {
 	var branches []string
-	if c.branchPrefix() != gitops.DefaultBranchPrefix {
-		branches = append(branches, gitops.DefaultBranchPrefix+strings.TrimPrefix(c.record.Branch, c.branchPrefix()))
+	if c.branchPrefix() != pullrequest.DefaultBranchPrefix {
+		branches = append(branches, pullrequest.DefaultBranchPrefix+strings.TrimPrefix(c.record.Branch, c.branchPrefix()))
 	}
 	for _, other := range c.update.Status.Candidates {
-		isSearched := slices.Contains(gitops.WatchedTags(c.record), other.Version())
+		isSearched := slices.Contains(pullrequest.WatchedTags(c.record), other.Version())
 		if other.Version() != c.record.Tag && !isSearched {
-			branches = append(branches, c.branchPrefix()+gitops.ChangeNameFor(c.git.Base, c.edit.Result, other.Version(), other.Digest))
+			branches = append(branches, c.branchPrefix()+pullrequest.ChangeNameFor(c.git.Base, c.edit.Result, other.Version(), other.Digest))
 		}
 	}
 	for _, first := range branches {
@@ -71,7 +71,7 @@ func (c *check) checkOtherBranches(ctx context.Context) error {
 			return err
 		}
 		if pull != nil && pull.State == forge.Open {
-			return c.conflict(gitops.NthBranch(first, n))
+			return c.conflict(pullrequest.NthBranch(first, n))
 		}
 	}
 	return nil
@@ -81,20 +81,20 @@ func (c *check) checkOtherBranches(ctx context.Context) error {
 // exploit, so that even an idle check notices its reopening.
 func (c *check) findReopened(ctx context.Context) error {
 	c.hasSearchedReopened = true
-	for _, declined := range gitops.WatchedTags(c.record) {
-		tag, digest := gitops.ResolveDecline(c.update, declined)
-		first := c.branchPrefix() + gitops.ChangeNameFor(c.git.Base, c.edit.Result, tag, digest)
+	for _, declined := range pullrequest.WatchedTags(c.record) {
+		tag, digest := pullrequest.ResolveDecline(c.update, declined)
+		first := c.branchPrefix() + pullrequest.ChangeNameFor(c.git.Base, c.edit.Result, tag, digest)
 		pull, n, err := c.findLatest(ctx, first)
 		if err != nil {
 			return err
 		}
 
-		c.record = gitops.ObserveWatched(c.record, pull, declined)
-		if pull != nil && gitops.IsWorthAdopting(c.update, c.record, pull, declined) {
-			c.reopened = &gitops.Record{
+		c.record = pullrequest.ObserveWatched(c.record, pull, declined)
+		if pull != nil && pullrequest.IsWorthAdopting(c.update, c.record, pull, declined) {
+			c.reopened = &pullrequest.Record{
 				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
-				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]), Verified: c.edit.IsVerified,
-				DeclinedPullRequests: gitops.ListDeclineLinks(c.record),
+				Branch: pullrequest.NthBranch(first, n), PlaceHash: pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]), Verified: c.edit.IsVerified,
+				DeclinedPullRequests: pullrequest.ListDeclineLinks(c.record),
 			}
 			return nil
 		}
@@ -112,7 +112,7 @@ func (c *check) compareOpen(ctx context.Context) error {
 	}
 
 	if c.record.JudgedCommit == "" {
-		isSingleUpdate, err := changesOnly(ctx, c.git, c.pull, c.edit.Places, gitops.ScannedImage(c.facts()))
+		isSingleUpdate, err := changesOnly(ctx, c.git, c.pull, c.edit.Places, pullrequest.ScannedImage(c.facts()))
 		if err != nil {
 			return err
 		}
@@ -121,14 +121,14 @@ func (c *check) compareOpen(ctx context.Context) error {
 		}
 	}
 
-	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == gitops.Fits {
+	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == pullrequest.Fits {
 		return err
 	}
-	switch isSet, err := setsVersion(ctx, c.git.TreeAt(c.pull.Commit), c.edit.Places, gitops.ScannedImage(c.facts())); {
+	switch isSet, err := setsVersion(ctx, c.git.TreeAt(c.pull.Commit), c.edit.Places, pullrequest.ScannedImage(c.facts())); {
 	case err != nil:
 		return c.git.Explain("read branch "+c.record.Branch, err)
 	case !isSet:
-		c.fit = gitops.Differs
+		c.fit = pullrequest.Differs
 		return nil
 	}
 	// If the first commit still fits, a user has changed the neighboring lines in the branch, which is no conflict.
@@ -150,12 +150,12 @@ func (c *check) compare(ctx context.Context, commit string) error {
 		if err != nil {
 			return c.git.Explain("read branch "+c.record.Branch, err)
 		}
-		if !gitops.HasEdit(inBranch, inBase, e.Content) {
-			c.fit = gitops.Conflicts
+		if !pullrequest.HasEdit(inBranch, inBase, e.Content) {
+			c.fit = pullrequest.Conflicts
 			return nil
 		}
 	}
-	c.fit = gitops.Fits
+	c.fit = pullrequest.Fits
 	return nil
 }
 
@@ -171,13 +171,13 @@ func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
 		return "", err
 	}
 
-	isReusable := gitops.IsOwnCommit(head.Message, c.record.Branch) && gitops.FollowsRules(head.Message, c.settings.Rules)
+	isReusable := pullrequest.IsOwnCommit(head.Message, c.record.Branch) && pullrequest.FollowsRules(head.Message, c.settings.Rules)
 	switch {
-	case !gitops.CanReopen(c.pull, c.update):
+	case !pullrequest.CanReopen(c.pull, c.update):
 	case head.ID == "":
 		return "", nil
 	case isReusable:
-		if err := c.compare(ctx, head.ID); err != nil || c.fit == gitops.Fits {
+		if err := c.compare(ctx, head.ID); err != nil || c.fit == pullrequest.Fits {
 			return head.ID, err
 		}
 	}
@@ -190,7 +190,7 @@ func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
 // readOwnBranch is like readBranch, but returns a fault if a user has committed to the branch.
 func (c *check) readOwnBranch(ctx context.Context) (string, error) {
 	head, err := c.readBranch(ctx)
-	if head.ID != "" && !gitops.IsOwnCommit(head.Message, c.record.Branch) {
+	if head.ID != "" && !pullrequest.IsOwnCommit(head.Message, c.record.Branch) {
 		return "", fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
 			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", c.record.Branch)
 	}

@@ -11,8 +11,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 // setsVersion reports whether a commit has an image's version in all places.
@@ -44,12 +44,12 @@ func listChangedLines(ctx context.Context, git *gitaccess.Session, pull *forge.P
 		return lines, nil
 	}
 
-	failure := git.Explain("read the changes of pull request "+gitops.URL(pull), err)
-	isFirstOutage := failure.Reason == candorv1alpha1.ReasonGitUnavailable && gitops.Condition(git.Update).Reason != failure.Reason
+	failure := git.Explain("read the changes of pull request "+pullrequest.URL(pull), err)
+	isFirstOutage := failure.Reason == candorv1alpha1.ReasonGitUnavailable && pullrequest.Condition(git.Update).Reason != failure.Reason
 	if isFirstOutage || failure.Reason == candorv1alpha1.ReasonGitRateLimited {
 		return nil, failure
 	}
 
-	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", gitops.URL(pull))
+	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", pullrequest.URL(pull))
 	return nil, nil
 }

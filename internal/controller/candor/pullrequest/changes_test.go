@@ -14,7 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
-	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
 // urgent returns a candidate that removes an exploited vulnerability.

@@ -7,16 +7,16 @@ import (
 	"context"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // proposeEdit runs the experiment for the proposed image or chart.
 func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository, q manifest.Query) (manifest.Result, error) {
-	chart := gitops.Subject(c.update).Chart
+	chart := pullrequest.Subject(c.update).Chart
 	if chart == nil {
 		return manifest.Propose(ctx, repository, q)
 	}
@@ -32,7 +32,7 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 		Proposed: render.Chart{Repository: chart.Repository, Name: chart.Name, Version: chart.Version},
 	}
 	for _, change := range chart.Images {
-		query.Images = append(query.Images, manifest.ImageChange{From: gitops.ImageOf(change.From), To: gitops.ImageOf(change.To)})
+		query.Images = append(query.Images, manifest.ImageChange{From: pullrequest.ImageOf(change.From), To: pullrequest.ImageOf(change.To)})
 	}
 	if strings.HasPrefix(chart.Repository, "oci://") { // an OCIRepository can pin the digest
 		digest, err := c.resolveChart(ctx, query.Proposed)
@@ -48,7 +48,7 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 
 // describeSharedVersion returns a message if the proposed version of a chart would reach another release too, or else "".
 func (c *check) describeSharedVersion(ctx context.Context) (string, error) {
-	if gitops.Subject(c.update).Chart == nil {
+	if pullrequest.Subject(c.update).Chart == nil {
 		return "", nil
 	}
 	message, err := c.Git.Origins.DescribeSharedVersion(ctx, c.git.Target.Origin)

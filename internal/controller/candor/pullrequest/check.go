@@ -11,8 +11,8 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -23,18 +23,18 @@ const maxSteps = 30
 type check struct {
 	*Reconciler
 	inputs
-	record gitops.Record
+	record pullrequest.Record
 	// isPeriodic is true if only the time has made the check due.
 	isPeriodic bool
 	isWoken    bool
 
-	// The actions set the remaining fields. See gitops.Facts.
+	// The actions set the remaining fields. See pullrequest.Facts.
 	git  *gitaccess.Session
-	base *gitops.Base
+	base *pullrequest.Base
 	pull *forge.PullRequest
 	edit *edit
-	wait *gitops.Wait
-	fit  gitops.Fit
+	wait *pullrequest.Wait
+	fit  pullrequest.Fit
 
 	siblings []*candorv1alpha1.ImageUpdate
 	open     *openList
@@ -44,13 +44,13 @@ type check struct {
 	hasTrackedOthers    bool
 	hasReadChecks       bool
 	hasSearchedReopened bool
-	reopened            *gitops.Record
+	reopened            *pullrequest.Record
 	// reservation is the attempt that the new pull request has taken the place of, or nil.
 	reservation *candorv1alpha1.PullRequestAttempt
 }
 
 // run returns the result of the check. The queue must retry an error.
-func (c *check) run(ctx context.Context) (*gitops.Result, error) {
+func (c *check) run(ctx context.Context) (*pullrequest.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
 	if !c.facts().WantsOthers() && !c.facts().IsObsolete() {
@@ -58,7 +58,7 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	}
 	result, err := c.performSteps(ctx)
 	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
-		result = gitops.Fail(c.facts(), failure)
+		result = pullrequest.Fail(c.facts(), failure)
 	} else if err != nil {
 		return nil, err
 	}
@@ -69,19 +69,19 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	if err := c.readSiblings(ctx); err != nil { // another image of a group may have got its verdict during the rendering
 		return nil, err
 	}
-	c.record = gitops.NoteJudgments(c.facts())
+	c.record = pullrequest.NoteJudgments(c.facts())
 
 	err = c.commentOnOthers(ctx, result) // a warning must not depend on Candor's own pull request
 	if c.facts().IsObsolete() && c.hasTrackedOthers && !c.record.NeedsComment {
-		c.record = gitops.KeepObjections(c.facts())
+		c.record = pullrequest.KeepObjections(c.facts())
 	}
 	return result, err
 }
 
-// performSteps performs the steps that gitops.Next chooses. An error can be a *fault.Fault.
-func (c *check) performSteps(ctx context.Context) (*gitops.Result, error) {
+// performSteps performs the steps that pullrequest.Next chooses. An error can be a *fault.Fault.
+func (c *check) performSteps(ctx context.Context) (*pullrequest.Result, error) {
 	for range maxSteps {
-		step := gitops.Next(c.facts())
+		step := pullrequest.Next(c.facts())
 		if err := c.perform(ctx, step); err != nil {
 			return nil, err
 		}
@@ -96,8 +96,8 @@ func (c *check) performSteps(ctx context.Context) (*gitops.Result, error) {
 	return nil, c.git.Explain("change the pull request", forge.ErrUnexpectedResponse)
 }
 
-func (c *check) facts() gitops.Facts {
-	f := gitops.Facts{
+func (c *check) facts() pullrequest.Facts {
+	f := pullrequest.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
@@ -109,49 +109,49 @@ func (c *check) facts() gitops.Facts {
 	return f
 }
 
-func (c *check) perform(ctx context.Context, step gitops.Decision) error {
+func (c *check) perform(ctx context.Context, step pullrequest.Decision) error {
 	switch step.Action {
-	case gitops.Connect:
+	case pullrequest.Connect:
 		return c.connect(ctx)
-	case gitops.Refresh:
+	case pullrequest.Refresh:
 		return c.refresh(ctx)
-	case gitops.FindEdit:
+	case pullrequest.FindEdit:
 		return c.search(ctx)
-	case gitops.Compare:
+	case pullrequest.Compare:
 		return c.compareOpen(ctx)
-	case gitops.TrackOthers:
+	case pullrequest.TrackOthers:
 		return c.trackOthers(ctx, c.isRoutine())
-	case gitops.ConfirmOthers:
+	case pullrequest.ConfirmOthers:
 		return c.confirmOthers(ctx)
-	case gitops.Link:
+	case pullrequest.Link:
 		return c.link(ctx)
-	case gitops.Drop:
+	case pullrequest.Drop:
 		c.drop()
-	case gitops.ReadChecks:
+	case pullrequest.ReadChecks:
 		return c.readChecks(ctx)
-	case gitops.FindReopened:
+	case pullrequest.FindReopened:
 		return c.findReopened(ctx)
-	case gitops.Adopt:
+	case pullrequest.Adopt:
 		c.record, c.reopened = *c.reopened, nil
 		c.recordBase()
 		return c.refresh(ctx)
-	case gitops.Decline:
+	case pullrequest.Decline:
 		return c.decline(ctx)
-	case gitops.Propose:
+	case pullrequest.Propose:
 		return c.propose(ctx)
-	case gitops.Revise:
+	case pullrequest.Revise:
 		return c.revise(ctx)
-	case gitops.Close:
+	case pullrequest.Close:
 		return c.close(ctx, step.Cause)
-	case gitops.Replace:
+	case pullrequest.Replace:
 		return c.replace(ctx, step.Cause)
-	case gitops.Keep:
+	case pullrequest.Keep:
 		c.record.Caveat = step.Caveat
 		return c.annotate(ctx, step.Result)
-	case gitops.Preview:
+	case pullrequest.Preview:
 		c.recordEdit()
-	case gitops.Pause:
-		c.record = gitops.Paused(c.record)
+	case pullrequest.Pause:
+		c.record = pullrequest.Paused(c.record)
 	}
 	return nil
 }
@@ -160,7 +160,7 @@ func (c *check) perform(ctx context.Context, step gitops.Decision) error {
 // and most of them find no proposal, or one that must wait.
 func (c *check) isRoutine() bool {
 	isRetry := c.update.Annotations[candorv1alpha1.AnnotationRetry] != ""
-	onlySearches := gitops.Proposal(c.update) == nil && !c.record.IsOpen()
+	onlySearches := pullrequest.Proposal(c.update) == nil && !c.record.IsOpen()
 	joinsBacklog := c.record.State == "" && !c.update.Spec.Urgency.Exploited
 	canShare := onlySearches || joinsBacklog
 	return c.isPeriodic || (canShare && !isRetry)
@@ -173,16 +173,16 @@ func (c *check) connect(ctx context.Context) (err error) {
 	})
 	if c.git.IsRefused() {
 		c.record.Others = nil
-		c.record = gitops.Paused(c.record)
+		c.record = pullrequest.Paused(c.record)
 	}
 	if err != nil {
 		return err
 	}
-	c.record = gitops.InRepository(c.record, c.git.RepositoryHash, c.git.Target.URL)
+	c.record = pullrequest.InRepository(c.record, c.git.RepositoryHash, c.git.Target.URL)
 	c.inheritDeclines()
-	needsRevision := c.isOwn() && gitops.HasOutdatedText(c.update, c.record)
+	needsRevision := c.isOwn() && pullrequest.HasOutdatedText(c.update, c.record)
 	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
-	c.base = &gitops.Base{
+	c.base = &pullrequest.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
 		IsUnchanged: isSameSource && !needsRevision,
 		IsIdle:      c.isPeriodic && (isSameSource || c.record.BaseCommit == ""),
@@ -192,21 +192,21 @@ func (c *check) connect(ctx context.Context) (err error) {
 
 // search finds the edit in the head of the base branch.
 func (c *check) search(ctx context.Context) error {
-	found, err := c.findEdit(ctx, c.git.InTarget(gitops.NewQuery(c.update, c.git.Target.Repo)))
+	found, err := c.findEdit(ctx, c.git.InTarget(pullrequest.NewQuery(c.update, c.git.Target.Repo)))
 	if err != nil {
 		return err
 	}
 	if err := c.storeCoupling(ctx, found.Result); err != nil {
 		return err
 	}
-	found.Result = gitops.CheckCoupling(c.update, found.Result)
+	found.Result = pullrequest.CheckCoupling(c.update, found.Result)
 	c.edit = &found
 	isStale := c.update.Status.Offer() == nil || !c.isOwn() // the diff and the URL belong to an earlier proposal or check
 	if c.record.State == "" && isStale {
-		c.record = gitops.Forget(c.record)
+		c.record = pullrequest.Forget(c.record)
 	}
 	if c.record.State == "" && found.Outcome == manifest.Found {
-		c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, found.Places[0])
+		c.record.PlaceHash = pullrequest.PlaceHash(c.git.RepositoryHash, found.Places[0])
 		c.inheritDeclines()
 	}
 	if c.record.IsOpen() {

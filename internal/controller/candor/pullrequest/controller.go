@@ -33,8 +33,8 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -80,7 +80,7 @@ type Reconciler struct {
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
 	// lastQueue is the latest reading of the queue.
-	lastQueue atomic.Pointer[gitops.SortedQueue]
+	lastQueue atomic.Pointer[pullrequest.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
 	// woken has the key of each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
@@ -127,13 +127,13 @@ func (in inputs) hash() string {
 		return ""
 	}
 	proposed := string(imageupdate.KindOf(in.update)) // after the first search for candidates, Candor looks for other pull requests
-	if p := gitops.Proposal(in.update); p != nil {
-		proposed = gitops.Identify(p) + string(p.Verdict) + p.Urgency.ExploitsHash // an exploit ends the wait for a group
-	} else if subject := gitops.Subject(in.update); subject != nil && subject.BeyondScope {
+	if p := pullrequest.Proposal(in.update); p != nil {
+		proposed = pullrequest.Identify(p) + string(p.Verdict) + p.Urgency.ExploitsHash // an exploit ends the wait for a group
+	} else if subject := pullrequest.Subject(in.update); subject != nil && subject.BeyondScope {
 		proposed += subject.Version() // it becomes the subject only after a check has stored the pull request that sets it
 	}
 	u, o := in.update, in.operating.Spec
-	return gitops.Hash(
+	return pullrequest.Hash(
 		editVersion, proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry], in.settings.Rules,
 		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit,
 	)
@@ -141,10 +141,10 @@ func (in inputs) hash() string {
 
 // hashWithScan also changes with each scan that outdates the description of Candor's pull request.
 func (c *check) hashWithScan() string {
-	if !gitops.HoldsPlace(&c.record) || !gitops.HasOutdatedText(c.update, c.record) {
+	if !pullrequest.HoldsPlace(&c.record) || !pullrequest.HasOutdatedText(c.update, c.record) {
 		return c.hash()
 	}
-	return gitops.Hash(c.hash(), gitops.ScanHash(imageupdate.FindVersion(c.update, c.record.Tag)))
+	return pullrequest.Hash(c.hash(), pullrequest.ScanHash(imageupdate.FindVersion(c.update, c.record.Tag)))
 }
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
@@ -175,13 +175,13 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 		// Candor must not contact the server, so an open pull request stays open.
 		c.record.Others = nil
 		c.record.Judgments = nil
-		c.record = gitops.Paused(c.record)
+		c.record = pullrequest.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
 	if err := c.readSiblings(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	c.isPeriodic = c.record.InputsHash == c.hashWithScan() && !gitops.HasNewJudgments(c.facts())
+	c.isPeriodic = c.record.InputsHash == c.hashWithScan() && !pullrequest.HasNewJudgments(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
@@ -189,7 +189,7 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 	}
 	if !c.isPeriodic {
 		c.record.BaseCommit = ""
-	} else if !gitops.IsDue(c.facts()) {
+	} else if !pullrequest.IsDue(c.facts()) {
 		return c.requeue(), c.storeMissingJudgments(ctx)
 	}
 	c.record.InputsHash = "" // until the result is stored
@@ -217,9 +217,9 @@ func (c *check) requeue() ctrl.Result {
 }
 
 // finish stores the result of a check.
-func (c *check) finish(ctx context.Context, result *gitops.Result) error {
+func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 	now := c.Clock.Now()
-	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, gitops.Record{}), now)
+	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}), now)
 	c.record.InputsHash, c.record.NextCheckTime = c.hashWithScan(), metav1.Time{}
 	if result.Recheck > 0 {
 		c.record.NextCheckTime = metav1.NewTime(now.Add(result.Recheck))
@@ -238,13 +238,13 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 	var isChanged bool
 	var reason string
 	err := c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
-		reason = gitops.EventReason(u, result.Reason)
+		reason = pullrequest.EventReason(u, result.Reason)
 		isChanged = lifecycle.SetCondition(u, now, metav1.Condition{
 			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
 		})
 	})
-	wasJudged := len(ptr.Deref(c.update.Status.PullRequest, gitops.Record{}).Judgments) > 0 // versions before 0.10.0 stored none
-	hasOtherObjection := wasJudged && reason != gitops.EventReason(c.update, result.Reason)
+	wasJudged := len(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).Judgments) > 0 // versions before 0.10.0 stored none
+	hasOtherObjection := wasJudged && reason != pullrequest.EventReason(c.update, result.Reason)
 	isNews := isChanged || hasOtherObjection
 	if err == nil && isNews && result.Reason != candorv1alpha1.ReasonNoProposal {
 		c.Metrics.countTransition(reason)

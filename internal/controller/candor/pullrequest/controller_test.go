@@ -28,19 +28,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/gitea"
-	"github.com/candor-dev/candor/test/rendertest"
+	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/rendertest"
 )
 
 const poll = 15 * time.Minute
@@ -184,7 +184,7 @@ func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) 
 		f.Expect(err).NotTo(HaveOccurred())
 	}
 	f.Expect(f.Get(f.ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
-	return gitops.Condition(u)
+	return pullrequest.Condition(u)
 }
 
 func (f *fixture) newReconciler() *Reconciler {
@@ -202,7 +202,7 @@ func (f *fixture) newReconciler() *Reconciler {
 		requests: ignoredRequests{},
 		Git: &gitaccess.Client{
 			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
-			PollInterval: poll, Origins: &deployers.Reader{API: c}, Renderer: f.renderer,
+			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
 			Capabilities: func() (deployer.Capabilities, error) { return deployer.Capabilities{KubeVersion: "v1.34.1"}, nil },
 		},
 	}
@@ -468,7 +468,7 @@ func TestAPullRequestIsNotClosedDuringItsMerge(t *testing.T) {
 	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:1.0.5")})
 	f.expect(u, poll, "RolloutPending")
 	f.Expect(f.git.Writes()).To(Equal(writes))
-	f.expect(u, gitops.MergeDelay, "RolloutPending")
+	f.expect(u, pullrequest.MergeDelay, "RolloutPending")
 	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("State", "closed")), "another commit made the change")
 }
 

@@ -10,8 +10,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 var (
@@ -41,7 +41,7 @@ func (f *fixture) openBeforeUpgrade(coupled map[string]string) *candorv1alpha1.I
 	f.editStatus(u, func() {
 		u.Status.PullRequest.BaseCommit = other.Status.PullRequest.BaseCommit
 		u.Status.PullRequest.ScanHash = ""
-		u.Status.PullRequest.InputsHash = gitops.Hash("1.1.0@"+u.Status.Proposal.Digest, u.Spec.Image, u.Spec.Containers, "",
+		u.Status.PullRequest.InputsHash = pullrequest.Hash("1.1.0@"+u.Status.Proposal.Digest, u.Spec.Image, u.Spec.Containers, "",
 			settings.GitOpsRepo, nil, settings.PullRequestBudget, operating.Mode, operating.AllowedGitHosts, operating.PullRequestRateLimit)
 	})
 	return u

@@ -13,9 +13,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
@@ -40,7 +40,7 @@ type edit struct {
 
 // findEdit runs the experiment in the head of the base branch.
 func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
-	key := gitops.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace, q.Proposed)
+	key := pullrequest.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace, q.Proposed)
 	if cached, isCached := c.cachedEdits().Get(key); isCached {
 		c.record.Rendering = nil
 		return cached, nil
@@ -68,7 +68,7 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	}
 	found, size := edit{Result: result}, editOverhead
 	for _, e := range result.Edits {
-		if !gitops.IsInPaths(q.Paths, e.File) {
+		if !pullrequest.IsInPaths(q.Paths, e.File) {
 			return edit{Result: manifest.Result{Outcome: manifest.NotEditable, Message: fmt.Sprintf(
 				"The image is set in %s, which is outside gitOpsRepo.paths. Add the file to paths, or remove paths.", fault.OneLine(e.File, 400))}}, nil
 		}
@@ -80,7 +80,7 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 
 // storeCoupling writes status.coupling, from which the imageupdate controller takes the other images to scan.
 func (c *check) storeCoupling(ctx context.Context, found manifest.Result) error {
-	coupling := gitops.Coupling(c.update, found)
+	coupling := pullrequest.Coupling(c.update, found)
 	if equality.Semantic.DeepEqual(coupling, c.update.Status.Coupling) {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (c *check) beginRendering(ctx context.Context) error {
 	}
 	c.record.Rendering = next
 	// A new decline waits for the end of the check. The imageupdate controller would propose a weaker version even for a duplicate.
-	declined := ptr.Deref(c.update.Status.PullRequest, gitops.Record{}).DeclinedTags
+	declined := ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).DeclinedTags
 	return c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
 		if c.record.State == candorv1alpha1.PullRequestDeclined {
 			u.Status.PullRequest.DeclinedTags = declined

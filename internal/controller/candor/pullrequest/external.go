@@ -9,9 +9,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 // openList has the open pull requests for the base branch. Anyone can open one from a fork, so it has none of those.
@@ -61,10 +61,10 @@ func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
 	if err != nil {
 		return err
 	}
-	others, hasChanged := gitops.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
+	others, hasChanged := pullrequest.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
 	c.record.Others, c.hasTrackedOthers = others, true
 	for _, other := range declined {
-		c.record = gitops.DeclineOther(c.update, c.record, other)
+		c.record = pullrequest.DeclineOther(c.update, c.record, other)
 	}
 	if len(others) > 0 {
 		c.recordRepository()
@@ -78,8 +78,8 @@ func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
 }
 
 // findDeclinedOthers reads the tracked pull requests that the list lacks, and returns those that a user has closed.
-func (c *check) findDeclinedOthers(ctx context.Context) ([]gitops.Other, error) {
-	var declined []gitops.Other
+func (c *check) findDeclinedOthers(ctx context.Context) ([]pullrequest.Other, error) {
+	var declined []pullrequest.Other
 	for _, other := range c.record.Others {
 		isRecorded := c.isExternal() && other.Number == c.record.Number
 		if !other.IsConfirmed() || isRecorded || c.open.find(other.Number) != nil {
@@ -95,7 +95,7 @@ func (c *check) findDeclinedOthers(ctx context.Context) ([]gitops.Other, error) 
 		switch isNoRefusal, err := c.declinesNothing(ctx, pull); {
 		case err != nil:
 			return nil, err
-		case pull.State == forge.Closed && !isNoRefusal && slices.Contains(gitops.ListMentions(pull, c.update), other.Version):
+		case pull.State == forge.Closed && !isNoRefusal && slices.Contains(pullrequest.ListMentions(pull, c.update), other.Version):
 			declined = append(declined, other)
 		}
 	}
@@ -107,20 +107,20 @@ func (c *check) declinesNothing(ctx context.Context, pull *forge.PullRequest) (b
 		return false, nil
 	}
 	var comments []string
-	if gitops.MayBeClosedByDependabot(pull) {
+	if pullrequest.MayBeClosedByDependabot(pull) {
 		var err error
 		if comments, err = c.git.Repository.ListComments(ctx, pull.Number); err != nil {
-			return false, c.git.Explain("read the comments on pull request "+gitops.URL(pull), err)
+			return false, c.git.Explain("read the comments on pull request "+pullrequest.URL(pull), err)
 		}
 	}
-	return gitops.DeclinesNothing(pull, comments), nil
+	return pullrequest.DeclinesNothing(pull, comments), nil
 }
 
 // confirmOthers records the version that each new or changed pull request sets where Candor would set it, and whether it changes more.
 func (c *check) confirmOthers(ctx context.Context) error {
-	for other := gitops.FindUnconfirmed(c.facts()); other != nil; other = gitops.FindUnconfirmed(c.facts()) {
+	for other := pullrequest.FindUnconfirmed(c.facts()); other != nil; other = pullrequest.FindUnconfirmed(c.facts()) {
 		pull := c.open.find(other.Number)
-		versions := gitops.ListMentions(pull, c.update)
+		versions := pullrequest.ListMentions(pull, c.update)
 		if !slices.Contains(versions, other.Version) {
 			versions = append(versions, other.Version)
 		}
@@ -133,14 +133,14 @@ func (c *check) confirmOthers(ctx context.Context) error {
 			return err
 		}
 
-		*other = gitops.WithVersion(*other, image.Tag, image.Digest, c.Clock.Now())
+		*other = pullrequest.WithVersion(*other, image.Tag, image.Digest, c.Clock.Now())
 		other.Commit = pull.Commit
 		other.SingleUpdate = isSingleUpdate
 		other.PlaceHash = ""
 		if image.Tag != "" {
-			other.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
+			other.PlaceHash = pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 		} else if len(c.record.Others) == candorv1alpha1.MaxOtherPullRequests { // it makes room for one that Candor has not read
-			c.record.Others, _ = gitops.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
+			c.record.Others, _ = pullrequest.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
 		}
 	}
 	return nil
@@ -150,7 +150,7 @@ func (c *check) confirmOthers(ctx context.Context) error {
 func (c *check) findVersion(ctx context.Context, pull *forge.PullRequest, versions []string) (manifest.Image, error) {
 	image, err := c.guessVersion(ctx, pull, versions)
 	if forge.IsTemporary(err) { // a branch that stays unreadable must not hold up a fix
-		return image, c.git.Explain("read pull request "+gitops.URL(pull), err)
+		return image, c.git.Explain("read pull request "+pullrequest.URL(pull), err)
 	}
 	if image.Digest == manifest.UnknownDigest {
 		image.Digest = ""
@@ -172,11 +172,11 @@ func (c *check) guessVersion(ctx context.Context, pull *forge.PullRequest, versi
 		newDigests = append(newDigests, place.ListNewDigests(content)...)
 
 		// A tool pushes the next version before it changes the text.
-		if judgment.Stored(c.update, gitops.URL(pull)).URL != "" {
-			versions = append(versions, gitops.ListVersions(place.LineIn(content), c.update)...)
+		if judgment.Stored(c.update, pullrequest.URL(pull)).URL != "" {
+			versions = append(versions, pullrequest.ListVersions(place.LineIn(content), c.update)...)
 		}
 	}
-	for _, guess := range gitops.ListGuesses(c.facts(), versions, newDigests) {
+	for _, guess := range pullrequest.ListGuesses(c.facts(), versions, newDigests) {
 		if isSet, err := setsVersion(ctx, c.git.TreeAt(pull.Commit), c.edit.Places, guess); err != nil {
 			return manifest.Image{}, err
 		} else if isSet {
@@ -188,28 +188,28 @@ func (c *check) guessVersion(ctx context.Context, pull *forge.PullRequest, versi
 
 // link records the other pull request that is the fix. If Candor was first, even for another ImageUpdate, its own pull request stays.
 func (c *check) link(ctx context.Context) error {
-	fix, candidate := gitops.FindFix(c.facts())
+	fix, candidate := pullrequest.FindFix(c.facts())
 	pull := c.open.find(fix.Number)
 	if c.record.IsOpen() { // it has a new commit, or its tag has a new image
 		c.record.Commit, c.record.Digest = pull.Commit, candidate.Digest
-		c.record.ScanHash = gitops.ScanHash(candidate)
+		c.record.ScanHash = pullrequest.ScanHash(candidate)
 		return nil
 	}
 	hasSharedEnded := c.record.Ownership() == candorv1alpha1.SharedPullRequest // its holder may not have seen that yet
-	if gitops.Proposal(c.update) != nil && !hasSharedEnded {
+	if pullrequest.Proposal(c.update) != nil && !hasSharedEnded {
 		if isShared, err := c.shareIfHeld(ctx); isShared || err != nil {
 			return err
 		}
 	}
 	c.recordExternal(candidate, pull)
-	c.record = gitops.ObserveExternal(c.update, c.record, pull, false)
+	c.record = pullrequest.ObserveExternal(c.update, c.record, pull, false)
 	return nil // the next step reads the pull request, because a list can omit conflicts
 }
 
 func (c *check) recordExternal(candidate *candorv1alpha1.Candidate, pull *forge.PullRequest) {
 	c.recordOther(candidate, pull.Branch)
 	c.record.External = true
-	c.record.Number, c.record.URL, c.record.Commit = pull.Number, gitops.URL(pull), pull.Commit
+	c.record.Number, c.record.URL, c.record.Commit = pull.Number, pullrequest.URL(pull), pull.Commit
 }
 
 // observeExternal records the state of the external pull request, or drops it.
@@ -220,10 +220,10 @@ func (c *check) observeExternal(ctx context.Context, pull *forge.PullRequest) (e
 			return err
 		}
 	}
-	c.record = gitops.ObserveExternal(c.update, c.record, pull, isNoRefusal)
+	c.record = pullrequest.ObserveExternal(c.update, c.record, pull, isNoRefusal)
 	c.hasTrackedOthers = false // this reading can be more recent than the list
 	if !c.isExternal() {
-		c.record.Others = slices.DeleteFunc(c.record.Others, func(o gitops.Other) bool { return o.Number == pull.Number })
+		c.record.Others = slices.DeleteFunc(c.record.Others, func(o pullrequest.Other) bool { return o.Number == pull.Number })
 		c.drop()
 		if c.open != nil {
 			c.open.update(pull)
@@ -238,7 +238,7 @@ func (c *check) findRefusal(ctx context.Context, pulls []*forge.PullRequest, had
 	proposal, compared := c.update.Status.Offer(), 0
 	for _, pull := range pulls {
 		isDuplicate := pull.State == forge.Closed && hadOwn
-		if isDuplicate || compared == candorv1alpha1.MaxOtherPullRequests || !slices.Contains(gitops.ListMentions(pull, c.update), proposal.Version()) {
+		if isDuplicate || compared == candorv1alpha1.MaxOtherPullRequests || !slices.Contains(pullrequest.ListMentions(pull, c.update), proposal.Version()) {
 			continue
 		}
 		compared++
@@ -252,9 +252,9 @@ func (c *check) findRefusal(ctx context.Context, pulls []*forge.PullRequest, had
 		if err != nil {
 			return err
 		}
-		if gitops.IsSameDecline(c.update, image, proposal) {
+		if pullrequest.IsSameDecline(c.update, image, proposal) {
 			c.recordExternal(proposal, pull)
-			c.pull, c.record = pull, gitops.ObserveEnded(c.update, c.record, pull)
+			c.pull, c.record = pull, pullrequest.ObserveEnded(c.update, c.record, pull)
 			if pull.State == forge.Merged { // the edit shows that the base branch has the running version again
 				c.pull = nil
 			}
@@ -266,8 +266,8 @@ func (c *check) findRefusal(ctx context.Context, pulls []*forge.PullRequest, had
 
 // drop forgets that the external pull request was the fix.
 func (c *check) drop() {
-	c.record = gitops.Forget(c.record)
-	c.pull, c.fit = nil, gitops.NotCompared
+	c.record = pullrequest.Forget(c.record)
+	c.pull, c.fit = nil, pullrequest.NotCompared
 	c.base.IsUnchanged = false
 	if c.edit != nil {
 		c.recordBase()

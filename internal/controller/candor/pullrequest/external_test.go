@@ -14,8 +14,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -245,7 +245,7 @@ func TestAnUpgradeRepeatsNoComment(t *testing.T) {
 	for _, c := range []candorv1alpha1.Candidate{better("1.0.5", 0), tradeOff("1.0.5", 1), rejected("1.0.5")} {
 		f := newFixture(t)
 		f.openExternal("1.0.5")
-		marker := fmt.Sprintf("<!-- candor scan %s -->", gitops.Hash([]string{c.Digest}, c.Verdict)) // as version 0.7.0 wrote them
+		marker := fmt.Sprintf("<!-- candor scan %s -->", pullrequest.Hash([]string{c.Digest}, c.Verdict)) // as version 0.7.0 wrote them
 		if !c.Verdict.IsGain() {
 			marker = "<!-- candor caveat Rejected -->"
 		}

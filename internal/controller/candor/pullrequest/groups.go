@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -49,7 +49,7 @@ func (c *check) storeMissingJudgments(ctx context.Context) error {
 		return nil
 	}
 
-	c.record = gitops.NoteJudgments(c.facts())
+	c.record = pullrequest.NoteJudgments(c.facts())
 	return c.save(ctx, nil)
 }
 
@@ -58,7 +58,7 @@ func (c *check) storeMissingJudgments(ctx context.Context) error {
 func (c *check) wakeSiblings() {
 	for _, other := range c.record.Others {
 		pull := c.open.find(other.Number)
-		for _, u := range gitops.ListUnaware(c.facts(), pull) {
+		for _, u := range pullrequest.ListUnaware(c.facts(), pull) {
 			c.wake(u)
 		}
 	}
@@ -74,7 +74,7 @@ func (c *check) shareChecks() {
 }
 
 func (c *check) hasOtherChecks(u *candorv1alpha1.ImageUpdate) bool {
-	return (ptr.Deref(u.Status.PullRequest, gitops.Record{}).Caveat == candorv1alpha1.CaveatChecksFailed) != (c.record.Checks.Failed != "")
+	return (ptr.Deref(u.Status.PullRequest, pullrequest.Record{}).Caveat == candorv1alpha1.CaveatChecksFailed) != (c.record.Checks.Failed != "")
 }
 
 func (c *check) wake(u *candorv1alpha1.ImageUpdate) {

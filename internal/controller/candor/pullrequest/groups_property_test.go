@@ -18,10 +18,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -160,7 +160,7 @@ func (s *groupSimulation) listEvents(image *groupImage) map[string]func() {
 	if strings.HasSuffix(image.inGroup, ".0") {
 		events["rescan"] = func() { s.rate(image, image.inGroup) }
 	}
-	if pr := image.update.Status.PullRequest; gitops.HoldsPlace(pr) {
+	if pr := image.update.Status.PullRequest; pullrequest.HoldsPlace(pr) {
 		events["merge"] = func() {
 			s.git.Edit(pr.Number, func(p *gitserver.PullRequest) { p.State = "merged" })
 			s.setInGit(image, pr.Tag)
@@ -238,7 +238,7 @@ func (s *groupSimulation) verify() {
 		if hasObjection || !s.isSingleUpdate() {
 			s.Expect(step.State).NotTo(Equal(nextstep.Ready))
 			s.Expect(nextstep.SummarizeState(u, "")).NotTo(Equal(candorv1alpha1.UpdatePullRequestOpen))
-			s.Expect(gitops.EventReason(u, gitops.Condition(u).Reason)).NotTo(Equal(candorv1alpha1.ReasonPullRequestOpen))
+			s.Expect(pullrequest.EventReason(u, pullrequest.Condition(u).Reason)).NotTo(Equal(candorv1alpha1.ReasonPullRequestOpen))
 		}
 	}
 }

@@ -15,12 +15,12 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 // readQueue reads the cache. The result must not be modified.
-func (c *check) readQueue(ctx context.Context) (*gitops.SortedQueue, error) {
+func (c *check) readQueue(ctx context.Context) (*pullrequest.SortedQueue, error) {
 	var all candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
@@ -33,13 +33,13 @@ func (c *check) readQueue(ctx context.Context) (*gitops.SortedQueue, error) {
 	settingsFor := func(namespace string) *imageupdate.Settings {
 		return imageupdate.SettingsFor(policies, namespace, clusterNamespace)
 	}
-	queue := gitops.Queue{Operating: c.operating.DeepCopy(), Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}.Sort()
+	queue := pullrequest.Queue{Operating: c.operating.DeepCopy(), Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}.Sort()
 	c.lastQueue.Store(queue)
 	return queue, nil
 }
 
 // recentQueue returns the latest reading of the queue, or nil if that is outdated.
-func (c *check) recentQueue() *gitops.SortedQueue {
+func (c *check) recentQueue() *pullrequest.SortedQueue {
 	queue := c.lastQueue.Load()
 	if queue == nil || c.Clock.Since(queue.Now) >= maxQueueAge || queue.Operating.ResourceVersion != c.operating.ResourceVersion {
 		return nil
@@ -66,7 +66,7 @@ func (c *check) readWait(ctx context.Context) error {
 // readWaitEarly calls readWait for a proposal that has no pull request to adopt or replace. The search for earlier pull requests takes
 // several requests, so it waits for the proposal's turn too.
 func (c *check) readWaitEarly(ctx context.Context) error {
-	stored := ptr.Deref(c.update.Status.PullRequest, gitops.Record{})
+	stored := ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{})
 	wasWaiting := stored.Wait != nil && stored.InputsHash != ""
 	mayBeInterrupted := stored.Branch != "" && !wasWaiting
 	if c.open == nil || c.record.State != "" || mayBeInterrupted {
@@ -76,19 +76,21 @@ func (c *check) readWaitEarly(ctx context.Context) error {
 	c.recordEdit()
 	names := c.listChangeNames()
 	hasChange := func(pull *forge.PullRequest) bool {
-		return slices.ContainsFunc(names, func(name string) bool { return gitops.IsBranchFor(pull.Branch, name) })
+		return slices.ContainsFunc(names, func(name string) bool { return pullrequest.IsBranchFor(pull.Branch, name) })
 	}
-	if slices.ContainsFunc(c.open.pulls, hasChange) || gitops.NeedsReserve(c.operating, c.attemptID(), c.Clock.Now()) {
+	if slices.ContainsFunc(c.open.pulls, hasChange) || pullrequest.NeedsReserve(c.operating, c.attemptID(), c.Clock.Now()) {
 		return nil
 	}
 	return c.readWait(ctx)
 }
 
 // attemptID identifies the attempt to open the recorded pull request. Each reopening is another attempt.
-func (c *check) attemptID() string { return gitops.Hash(c.git.RepositoryHash, c.record.Branch, c.pull) }
+func (c *check) attemptID() string {
+	return pullrequest.Hash(c.git.RepositoryHash, c.record.Branch, c.pull)
+}
 
 // waitIn returns nil if the proposal's turn has come, or if it can share a pull request.
-func (c *check) waitIn(queue *gitops.SortedQueue) *gitops.Wait {
+func (c *check) waitIn(queue *pullrequest.SortedQueue) *pullrequest.Wait {
 	if queue.FindHolder(c.update, c.record.PlaceHash) != nil {
 		return nil
 	}
@@ -128,20 +130,20 @@ func (c *check) reserveReplacement(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.charge(ctx, queue.Queue, gitops.ReservationID(c.update))
+	return c.charge(ctx, queue.Queue, pullrequest.ReservationID(c.update))
 }
 
 // charge records an attempt, which takes the place of a replacement's reservation. If the proposal must wait, it sets c.wait instead.
-func (c *check) charge(ctx context.Context, queue gitops.Queue, attempt string) error {
+func (c *check) charge(ctx context.Context, queue pullrequest.Queue, attempt string) error {
 	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		c.reservation = gitops.FindReservation(operating, c.update, queue.Now)
+		c.reservation = pullrequest.FindReservation(operating, c.update, queue.Now)
 		queue.Operating = operating.DeepCopy()
-		gitops.KeepTurn(queue.Operating, c.update, attempt)
+		pullrequest.KeepTurn(queue.Operating, c.update, attempt)
 		c.wait = queue.Sort().WaitFor(c.update, c.settings, c.record.PlaceHash)
 		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
-			gitops.Release(operating, gitops.ReservationID(c.update))
+			pullrequest.Release(operating, pullrequest.ReservationID(c.update))
 			priority := imageupdate.ProposalPriority(c.update, queue.Now)
-			c.wait = cmp.Or(c.wait, gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, priority, queue.Now))
+			c.wait = cmp.Or(c.wait, pullrequest.Reserve(operating, c.settings, c.update.Namespace, attempt, priority, queue.Now))
 		}
 	})
 }
@@ -150,7 +152,7 @@ func (c *check) charge(ctx context.Context, queue gitops.Queue, attempt string) 
 func (c *check) release(ctx context.Context, attempt string) error {
 	c.record.State = ""
 	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		gitops.Release(operating, attempt)
+		pullrequest.Release(operating, attempt)
 		if c.reservation != nil {
 			operating.Status.PullRequestAttempts = append(operating.Status.PullRequestAttempts, *c.reservation)
 		}
@@ -159,10 +161,10 @@ func (c *check) release(ctx context.Context, attempt string) error {
 
 // cancelReservation returns the budget of a replacement that Candor does not open.
 func (c *check) cancelReservation(ctx context.Context) error {
-	if gitops.FindReservation(c.operating, c.update, c.Clock.Now()) == nil {
+	if pullrequest.FindReservation(c.operating, c.update, c.Clock.Now()) == nil {
 		return nil
 	}
 	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		gitops.Release(operating, gitops.ReservationID(c.update))
+		pullrequest.Release(operating, pullrequest.ReservationID(c.update))
 	})
 }

@@ -20,9 +20,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -112,7 +112,7 @@ func (m *month) listActions() map[string]func() {
 			actions["a check ends"] = func() { m.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = result }) }
 		}
 	}
-	record := ptr.Deref(m.update.Status.PullRequest, gitops.Record{})
+	record := ptr.Deref(m.update.Status.PullRequest, pullrequest.Record{})
 	if record.IsOpen() && record.Caveat == "" && nextstep.Of(m.update).State != nextstep.Waiting {
 		actions["merge"] = func() { m.merge(m.git.PullRequests()[record.Number-1]) }
 	}
@@ -306,7 +306,7 @@ func (m *month) verify() {
 		hasCommit := m.git.File(p.Branch, "notes.txt") == "mine"
 		m.Expect(hasCommit).To(Equal(m.committed.Has(p.Number)))
 		isAnothers := m.touched.Has(p.Number) || strings.HasPrefix(p.Branch, "renovate/")
-		m.Expect(isAnothers && gitops.IsClosedBody(p.Body)).To(BeFalse(), "Candor closed another's pull request")
+		m.Expect(isAnothers && pullrequest.IsClosedBody(p.Body)).To(BeFalse(), "Candor closed another's pull request")
 		m.Expect(strings.HasSuffix(p.Body, "by a bot")).To(Equal(m.appended.Has(p.Number)))
 		m.Expect(slices.Compact(slices.Clone(p.Comments))).To(HaveLen(len(p.Comments)), "Candor repeated a comment")
 	}
@@ -318,7 +318,7 @@ func (m *month) verify() {
 			best = max(best, c.Removed.Exploited)
 		}
 	}
-	record := ptr.Deref(m.update.Status.PullRequest, gitops.Record{})
+	record := ptr.Deref(m.update.Status.PullRequest, pullrequest.Record{})
 	isWaiting := record.Wait != nil && record.Wait.ResetTime.After(m.clock.Now())
 	m.Expect(m.listOpen("candor/")).NotTo(ContainElement(HaveField("Number", Not(Equal(record.Number)))), "a pull request is not recorded")
 	if !record.IsOpen() {
@@ -382,9 +382,9 @@ func (m *month) verifyReady() {
 
 // verifyComments checks that the latest comment on each of the tool's pull requests is true.
 func (m *month) verifyComments() {
-	record := ptr.Deref(m.update.Status.PullRequest, gitops.Record{})
+	record := ptr.Deref(m.update.Status.PullRequest, pullrequest.Record{})
 	for _, p := range m.listOpen("renovate/") {
-		isLate := record.Wait != nil && gitops.FindOther(record.Others, p.Number) == nil // a waiting proposal looks once a day
+		isLate := record.Wait != nil && pullrequest.FindOther(record.Others, p.Number) == nil // a waiting proposal looks once a day
 		if isLate || m.inGit != m.inCluster {
 			continue
 		}
@@ -437,7 +437,7 @@ func TestAMonthLeavesOneTruePullRequestOrAReason(t *testing.T) {
 				event := slices.Sorted(maps.Keys(actions))[m.random.IntN(len(actions))]
 				actions[event]()
 				m.run()
-				t.Log(event, "→", gitops.Condition(m.update).Message)
+				t.Log(event, "→", pullrequest.Condition(m.update).Message)
 				m.verify()
 				own := slices.DeleteFunc(m.git.PullRequests(), func(p gitserver.PullRequest) bool { return !strings.HasPrefix(p.Branch, "candor/") })
 				m.Expect(len(own)).To(BeNumerically("<=", 1+int(m.clock.Since(start)/day)))

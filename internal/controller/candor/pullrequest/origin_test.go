@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
@@ -185,7 +185,7 @@ type cost struct{ requests, renderings int }
 
 // countCheck returns the cost of the next check that is due.
 func (f *fixture) countCheck(u *candorv1alpha1.ImageUpdate, reason string) cost {
-	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Caveat == "" && !gitops.IsSettled(*pr) { // the server's checks can still appear
+	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Caveat == "" && !pullrequest.IsSettled(*pr) { // the server's checks can still appear
 		f.expect(u, time.Hour, reason)
 	}
 	requests, renderings := f.git.Requests(), f.renderer.Count()

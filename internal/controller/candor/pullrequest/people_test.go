@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
-	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/support/gitea"
 )
 
 func (f *fixture) expectReason(u *candorv1alpha1.ImageUpdate, reason string) {

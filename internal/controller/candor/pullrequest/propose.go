@@ -15,9 +15,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -43,12 +43,12 @@ func (c *check) propose(ctx context.Context) error {
 		return err
 	}
 	if pull != nil {
-		c.record.Branch = gitops.NthBranch(first, n)
+		c.record.Branch = pullrequest.NthBranch(first, n)
 		if err := c.observe(ctx, pull); err != nil || c.record.State != candorv1alpha1.PullRequestClosed {
 			return err
 		}
 	}
-	head, err := c.chooseBranch(ctx, gitops.NthBranch(first, n+1))
+	head, err := c.chooseBranch(ctx, pullrequest.NthBranch(first, n+1))
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (c *check) propose(ctx context.Context) error {
 	if err := c.findRollbacks(ctx, ended); err != nil || c.record.Declines(c.update.Status.Offer()) {
 		return err
 	}
-	if wait := gitops.AwaitVerdicts(c.facts()); wait != nil {
+	if wait := pullrequest.AwaitVerdicts(c.facts()); wait != nil {
 		return wait
 	}
 	return c.openPullRequest(ctx, head)
@@ -73,7 +73,7 @@ func (c *check) propose(ctx context.Context) error {
 func (c *check) findRollbacks(ctx context.Context, ended []*forge.PullRequest) error {
 	compared := 0
 	for _, pull := range ended {
-		versions := gitops.ListRollbacks(c.update, c.record, pull)
+		versions := pullrequest.ListRollbacks(c.update, c.record, pull)
 		if len(versions) == 0 || compared == candorv1alpha1.MaxOtherPullRequests {
 			continue
 		}
@@ -84,7 +84,7 @@ func (c *check) findRollbacks(ctx context.Context, ended []*forge.PullRequest) e
 			return err
 		}
 		if image.Tag != "" {
-			c.record = gitops.RolledBack(c.record, pull, image.Tag)
+			c.record = pullrequest.RolledBack(c.record, pull, image.Tag)
 		}
 	}
 	return nil
@@ -101,12 +101,12 @@ func (c *check) title(ctx context.Context) (string, error) {
 	if err := cmp.Or(rootErr, err); err != nil {
 		return "", c.git.Explain("read branch "+c.git.Base, err)
 	}
-	title := gitops.WithPrefix(gitops.Title(c.update), c.settings.Rules)
-	return fault.OneLine(gitops.JoinTitle(title, gitops.Environment(c.edit.Result, root, siblings, c.Cluster)), forge.MaxTitle), nil
+	title := pullrequest.WithPrefix(pullrequest.Title(c.update), c.settings.Rules)
+	return fault.OneLine(pullrequest.JoinTitle(title, pullrequest.Environment(c.edit.Result, root, siblings, c.Cluster)), forge.MaxTitle), nil
 }
 
 func (c *check) body(ctx context.Context, found manifest.Result) string {
-	return gitops.Body(gitops.Description{
+	return pullrequest.Body(pullrequest.Description{
 		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
 		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page, Workloads: c.listWorkloads(ctx),
 		Explanation: c.readExplanation(ctx), Others: c.record.Others,

@@ -12,7 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -20,7 +20,7 @@ import (
 const commitRecheck = time.Minute
 
 // owner identifies the cluster and the namespace.
-func (c *check) owner() string { return gitops.Hash(c.operating.UID, c.update.Namespace) }
+func (c *check) owner() string { return pullrequest.Hash(c.operating.UID, c.update.Namespace) }
 
 func (c *check) isOwn() bool { return c.record.Ownership() == candorv1alpha1.OwnPullRequest }
 
@@ -29,8 +29,8 @@ func (c *check) isExternal() bool { return c.record.Ownership() == candorv1alpha
 // refresh reads the state of the recorded pull request. An idle check takes it from the list of open pull requests, which it needs anyway.
 func (c *check) refresh(ctx context.Context) error {
 	isDeclined := c.record.State == candorv1alpha1.PullRequestDeclined && c.record.Number != 0
-	isOpen := c.record.State == candorv1alpha1.PullRequestOpen && gitops.Condition(c.update).Status == metav1.ConditionTrue
-	needsConflicts := isOpen && c.isExternal() && !gitops.IsSettled(c.record) // GitHub's list omits them
+	isOpen := c.record.State == candorv1alpha1.PullRequestOpen && pullrequest.Condition(c.update).Status == metav1.ConditionTrue
+	needsConflicts := isOpen && c.isExternal() && !pullrequest.IsSettled(c.record) // GitHub's list omits them
 	canUseList := isOpen || isDeclined
 	if !c.base.IsIdle || !canUseList || needsConflicts {
 		return c.readPull(ctx)
@@ -40,7 +40,7 @@ func (c *check) refresh(ctx context.Context) error {
 		return err
 	}
 	pull := c.open.find(c.record.Number)
-	isDoubtful := pull != nil && c.isOwn() && !gitops.IsAsRecorded(c.record, pull) // the list can be older than Candor's last edit
+	isDoubtful := pull != nil && c.isOwn() && !pullrequest.IsAsRecorded(c.record, pull) // the list can be older than Candor's last edit
 
 	switch {
 	case isDeclined && pull == nil: // no user has reopened it
@@ -102,26 +102,26 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 			return err
 		}
 	case pull.State != forge.Open:
-		c.record = gitops.ObserveEnded(c.update, c.record, pull)
-	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen && !gitops.NeedsTitle(c.record, pull):
-	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull) && !gitops.HasOutdatedObstacle(c.update, pull.Body):
+		c.record = pullrequest.ObserveEnded(c.update, c.record, pull)
+	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen && !pullrequest.NeedsTitle(c.record, pull):
+	case c.base.IsUnchanged && pullrequest.IsAsRecorded(c.record, pull) && !pullrequest.HasOutdatedObstacle(c.update, pull.Body):
 	default:
 		if err := c.observeBranch(ctx, pull); err != nil {
 			return err
 		}
 	}
 	if pull.State == forge.Open {
-		c.record = gitops.ObserveTarget(c.record, pull, c.git.Base)
+		c.record = pullrequest.ObserveTarget(c.record, pull, c.git.Base)
 	}
 	c.pull = pull
 	if hasNewCommit := c.record.Checks != nil && c.record.Checks.Commit != pull.Commit; hasNewCommit && !c.isOwn() {
 		c.base.IsUnchanged = false
 	}
-	c.record = gitops.ObserveCommit(c.record, pull.Commit)
-	c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
+	c.record = pullrequest.ObserveCommit(c.record, pull.Commit)
+	c.record.Number, c.record.URL = pull.Number, pullrequest.URL(pull)
 	c.record.Draft = pull.IsDraft && pull.State == forge.Open
-	if p := gitops.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
-		c.record.ScanHash = gitops.ScanHash(p) // the description's scan is unknown, so only later changes count
+	if p := pullrequest.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
+		c.record.ScanHash = pullrequest.ScanHash(p) // the description's scan is unknown, so only later changes count
 	}
 	return nil
 }
@@ -133,24 +133,24 @@ func (c *check) observeBranch(ctx context.Context, pull *forge.PullRequest) erro
 		return err
 	}
 
-	if gitops.MayBeUpdated(c.record, pull, head) {
+	if pullrequest.MayBeUpdated(c.record, pull, head) {
 		if pull.Commit != head.ID {
 			return fault.Waitf(candorv1alpha1.ReasonNoProposal, min(c.Git.PollInterval, commitRecheck),
-				"Pull request %s has a new commit, which the server has not processed yet.", gitops.URL(pull))
+				"Pull request %s has a new commit, which the server has not processed yet.", pullrequest.URL(pull))
 		}
 
 		lines, err := listChangedLines(ctx, c.git, pull)
 		if err != nil {
 			return err
 		}
-		c.record = gitops.ObserveUpdate(c.record, head.ID, lines)
+		c.record = pullrequest.ObserveUpdate(c.record, head.ID, lines)
 		c.base.IsUnchanged = false
 	}
-	if gitops.IsOwnCommit(head.Message, c.record.Branch) {
-		c.record.BreaksRules = !gitops.FollowsRules(head.Message, c.settings.Rules)
+	if pullrequest.IsOwnCommit(head.Message, c.record.Branch) {
+		c.record.BreaksRules = !pullrequest.FollowsRules(head.Message, c.settings.Rules)
 	}
 
-	c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
+	c.record = pullrequest.ObserveOpen(c.record, pull, head, c.owner())
 	if !c.isOwn() { // a user may have changed the version
 		c.base.IsUnchanged = false
 	}
@@ -162,22 +162,22 @@ func (c *check) decline(ctx context.Context) error {
 	if err := c.git.ConfirmHead(ctx); err != nil {
 		return err
 	}
-	c.record = gitops.Reverted(c.update, c.record)
+	c.record = pullrequest.Reverted(c.update, c.record)
 	return nil
 }
 
 func (c *check) inheritDeclines() {
-	c.record = gitops.InheritDeclines(c.update, c.record, c.operating.Status.DeclinedVersions)
+	c.record = pullrequest.InheritDeclines(c.update, c.record, c.operating.Status.DeclinedVersions)
 }
 
 // storeDeclines copies the record's declines to the OperatingPolicy, because the ImageUpdate ends with its image.
 func (c *check) storeDeclines(ctx context.Context) error {
 	stored := c.operating.Status.DeclinedVersions
-	if c.operating.Name == "" || slices.Equal(stored, gitops.StoreDeclines(stored, c.update.Namespace, c.record)) {
+	if c.operating.Name == "" || slices.Equal(stored, pullrequest.StoreDeclines(stored, c.update.Namespace, c.record)) {
 		return nil
 	}
 	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		operating.Status.DeclinedVersions = gitops.StoreDeclines(operating.Status.DeclinedVersions, c.update.Namespace, c.record)
+		operating.Status.DeclinedVersions = pullrequest.StoreDeclines(operating.Status.DeclinedVersions, c.update.Namespace, c.record)
 	})
 }
 
@@ -192,17 +192,17 @@ func (c *check) recordOther(candidate *candorv1alpha1.Candidate, branch string) 
 // recordEdit starts the record of a pull request for the edit.
 func (c *check) recordEdit() {
 	c.startRecord(c.update.Status.Offer())
-	c.record.Branch = c.branchPrefix() + gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)
-	c.record.Diff = gitops.Diff(c.edit.Result)
+	c.record.Branch = c.branchPrefix() + pullrequest.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)
+	c.record.Diff = pullrequest.Diff(c.edit.Result)
 }
 
 func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
-	c.pull, c.fit, c.hasReadChecks = nil, gitops.NotCompared, false
-	c.record = gitops.Forget(c.record)
+	c.pull, c.fit, c.hasReadChecks = nil, pullrequest.NotCompared, false
+	c.record = pullrequest.Forget(c.record)
 	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
-	c.record.ScanHash = gitops.ScanHash(candidate)
+	c.record.ScanHash = pullrequest.ScanHash(candidate)
 	c.record.Verified = c.edit.IsVerified
-	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
+	c.record.PlaceHash = pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 	c.recordBase()
 }
 
@@ -214,7 +214,7 @@ func (c *check) readChecks(ctx context.Context) error {
 	if err != nil && !isDenied {
 		return c.git.Explain("read the checks of the pull request", err)
 	}
-	c.record = gitops.ObserveChecks(c.facts(), checks, err == nil)
+	c.record = pullrequest.ObserveChecks(c.facts(), checks, err == nil)
 	c.shareChecks()
 	return nil
 }

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -23,7 +23,7 @@ func (c *check) shareIfHeld(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	holder := queue.FindHolder(c.update, gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]))
+	holder := queue.FindHolder(c.update, pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]))
 	if holder == nil {
 		return false, nil
 	}
@@ -65,15 +65,15 @@ func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) e
 }
 
 // findSharedCandidate returns the candidate that another ImageUpdate's pull request deploys, or nil.
-func (c *check) findSharedCandidate(pr *gitops.Record) *candorv1alpha1.Candidate {
-	if gitops.IsBranchFor(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)) {
+func (c *check) findSharedCandidate(pr *pullrequest.Record) *candorv1alpha1.Candidate {
+	if pullrequest.IsBranchFor(pr.Branch, pullrequest.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)) {
 		return c.update.Status.Offer()
 	}
 	other := imageupdate.FindVersion(c.update, pr.Tag)
 	if other == nil || c.record.Declines(other) {
 		return nil
 	}
-	if !gitops.IsBranchFor(pr.Branch, gitops.ChangeNameFor(c.git.Base, c.edit.Result, pr.Tag, other.Digest)) {
+	if !pullrequest.IsBranchFor(pr.Branch, pullrequest.ChangeNameFor(c.git.Base, c.edit.Result, pr.Tag, other.Digest)) {
 		return nil
 	}
 	return other

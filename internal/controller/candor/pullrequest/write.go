@@ -12,7 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
 // revise replaces the description of the open pull request.
@@ -25,7 +25,7 @@ func (c *check) revise(ctx context.Context) error {
 	if err := c.save(ctx, nil); err != nil {
 		return err
 	}
-	body := gitops.KeepAppended(c.body(ctx, c.edit.Result), c.pull.Body)
+	body := pullrequest.KeepAppended(c.body(ctx, c.edit.Result), c.pull.Body)
 	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Open, body)
 	if forge.IsRefusal(err) {
 		c.record.TextHash = previous
@@ -34,7 +34,7 @@ func (c *check) revise(ctx context.Context) error {
 		return c.git.Explain("edit the pull request", err)
 	}
 	c.record.Digest = c.update.Status.Offer().Digest
-	c.record.ScanHash = gitops.ScanHash(c.update.Status.Offer())
+	c.record.ScanHash = pullrequest.ScanHash(c.update.Status.Offer())
 	return c.observe(ctx, pull)
 }
 
@@ -47,12 +47,12 @@ func (c *check) close(ctx context.Context, cause string) error {
 	switch isBlocked, err := c.git.Repository.HasChangeRequest(ctx, c.record.Number); {
 	case err != nil:
 		return c.git.Explain("read the reviews of the pull request", err)
-	case isBlocked, gitops.IsHeldAsDraft(c.pull):
+	case isBlocked, pullrequest.IsHeldAsDraft(c.pull):
 		c.record.LeftAlone = true
 		return nil
 	}
 
-	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, gitops.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
+	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, pullrequest.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
 	if err != nil {
 		return c.git.Explain("close the pull request", err)
 	}
@@ -94,7 +94,7 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 	body := c.body(ctx, c.edit.Result)
 	var pull *forge.PullRequest
 	if c.pull != nil { // Candor has closed it earlier
-		pull, err = c.git.Repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, gitops.KeepAppended(body, c.pull.Body))
+		pull, err = c.git.Repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, pullrequest.KeepAppended(body, c.pull.Body))
 	}
 	if forge.IsUnprocessable(err) { // GitHub cannot reopen a pull request whose branch was created again
 		// Without a number, a restarted manager searches for the branch's latest pull request.
@@ -105,7 +105,7 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 	}
 	if c.pull == nil {
 		pull, err = c.git.Repository.CreatePullRequest(ctx, forge.NewPullRequest{
-			Base: c.git.Base, Branch: c.record.Branch, Title: title, Body: body, IsDraft: gitops.NeedsDraft(c.update),
+			Base: c.git.Base, Branch: c.record.Branch, Title: title, Body: body, IsDraft: pullrequest.NeedsDraft(c.update),
 		})
 	}
 	if forge.IsRefusal(err) { // after other errors, the record stays Reserved, because the request may have succeeded
@@ -122,22 +122,22 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 	}
 	c.record.Commit = head
 	if c.pull == nil { // the branch can be older than the policy's titlePrefix
-		c.record.Title = gitops.TitleOf(pull)
+		c.record.Title = pullrequest.TitleOf(pull)
 	}
 	return c.observe(ctx, pull)
 }
 
 // createBranch commits the edit to the record's branch, and returns the commit.
 func (c *check) createBranch(ctx context.Context, title string) (string, error) {
-	branch, author := c.record.Branch, gitops.SignOff(c.settings.Rules)
+	branch, author := c.record.Branch, pullrequest.SignOff(c.settings.Rules)
 	commit, err := c.git.Repository.CreateBranch(ctx, forge.Change{
 		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Files: c.edit.files,
-		Message: gitops.CommitMessage(title, branch, author), Author: author,
+		Message: pullrequest.CommitMessage(title, branch, author), Author: author,
 	})
 	if err != nil {
 		return "", c.git.Explain("create branch "+branch, err)
 	}
-	c.fit = gitops.Fits
+	c.fit = pullrequest.Fits
 	return commit, nil
 }
 

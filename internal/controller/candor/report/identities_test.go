@@ -22,8 +22,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fakecache"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 // largeNamespace has 500 StatefulSets, each with a Finding, a pod and a report about that pod.

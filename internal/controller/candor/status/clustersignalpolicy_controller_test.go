@@ -18,8 +18,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fakecache"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {

@@ -24,7 +24,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func TestOperatingPolicyReadsOneFindingOfABacklog(t *testing.T) {

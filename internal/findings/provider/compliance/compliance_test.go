@@ -12,8 +12,8 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/compliance"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 var subject = findings.Subject{Namespace: "checks", Kind: "ComplianceScan", Name: "workers"}

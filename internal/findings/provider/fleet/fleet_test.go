@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 const noComponent = `cannot find the definition of component name "prometheus.scrap"`

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 func ignoreReport(*unstructured.Unstructured) {}

@@ -20,7 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 const sensitive = "password-in-the-environment"

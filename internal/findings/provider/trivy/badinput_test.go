@@ -13,9 +13,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 // setField sets the field at path to value. It accepts any type, including types that never appear in a real report.

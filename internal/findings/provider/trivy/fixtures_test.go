@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {

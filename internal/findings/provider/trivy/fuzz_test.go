@@ -16,7 +16,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 var seeds = []string{

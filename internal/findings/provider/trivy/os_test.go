@@ -8,7 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/support/builder"
 )
 
 func TestReportsOnSystemsWithoutVulnerabilityDataAreMarked(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/formats/sparse"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 // canary is a fake secret value that the tests add to a report. If the value appears outside the report, Candor could leak real

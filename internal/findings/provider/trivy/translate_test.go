@@ -14,8 +14,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/reports"
+	"github.com/candor-dev/candor/test/support/builder"
+	"github.com/candor-dev/candor/test/support/reports"
 )
 
 func TestAVulnerabilityReportBecomesEntries(t *testing.T) {

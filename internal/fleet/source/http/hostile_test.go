@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
-	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/support/golden"
 )
 
 func TestIncompleteResponsesAreRejected(t *testing.T) {

@@ -21,9 +21,9 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
-	"github.com/candor-dev/candor/test/databases"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/databases"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func TestMain(m *testing.M) { os.Exit(databases.Run(m)) }

@@ -22,8 +22,8 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 func newGuard(t *testing.T, options netguard.Options) *netguard.Guard {

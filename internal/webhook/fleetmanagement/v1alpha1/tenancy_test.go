@@ -23,8 +23,8 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
-	"github.com/candor-dev/candor/test/golden"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/support/golden"
+	"github.com/candor-dev/candor/test/support/match"
 )
 
 const operator = "system:serviceaccount:candor:manager"

@@ -1,0 +1,89 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// recordSighting stores when each candidate was first seen. earlier holds the candidates from before the search.
+func (r *Reconciler) recordSighting(ctx context.Context, p *progress, earlier []candorv1alpha1.Candidate) error {
+	sighting := imageupdate.Sighting{Time: r.Clock.Now(), Scope: p.settings.Scope, Earlier: earlier, HasDroppedSeries: p.hasDroppedSeries}
+	if sighting.HasNews(p.u) {
+		var list candorv1alpha1.ImageUpdateList
+		if err := r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+			return fmt.Errorf("listing ImageUpdates: %w", err)
+		}
+		sighting.Others = list.Items
+	}
+	sighting.Record(p.u)
+	return nil
+}
+
+// dateEarlierOffer reads the build dates of an offer that a version before 0.8.0 has judged. The offer stays while the registry cannot be
+// read.
+func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
+	u := p.u
+	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
+		return c.Verdict.IsGain() && c.BuildDates == nil && imageupdate.IsSame(&c, u.Status.Offer())
+	})
+	if i < 0 || imageupdate.IsScanRunning(u) {
+		return nil
+	}
+	if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
+		p.recheck = blockedRecheck
+		return nil
+	}
+	if err := r.inspectImages(ctx, u, p.settings, []int{i}, containersFor(u, []int{i})); err != nil {
+		result, err := r.describeObstacle(u, p.settings, err)
+		p.recheck = result.PollAfter
+		return err
+	}
+	if imageupdate.IsFarOlder(u.Status.Candidates[i]) { // the scans of the others can take long
+		u.Status.SetOffer(nil)
+	}
+	return nil
+}
+
+// dateLaterRelease reads the build date of the tag that the advice would name, and continues with the next series if that one has ended.
+// A date costs pulls, so Candor reads it only for that tag, and only once. While the registry cannot be read, the advice names the tag anyway.
+func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
+	u := p.u
+	for imageupdate.IsJudged(u) && !imageupdate.IsScanRunning(u) && imageupdate.KindOf(u) == candorv1alpha1.SearchTags {
+		if imageupdate.DropEndedSeries(&u.Status) {
+			p.hasDroppedSeries = true
+			p.recheck = time.Second // the plan has yet to see the next series
+			if err := r.listCandidates(ctx, p); err != nil {
+				return err
+			}
+			continue
+		}
+
+		later := imageupdate.LaterRelease(u)
+		if later == nil || later.BuildDates != nil {
+			return nil
+		}
+		if isUnscanned := later.Verdict == "" || later.Verdict == candorv1alpha1.VerdictSkipped; !isUnscanned {
+			return nil
+		}
+		if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
+			return nil
+		}
+
+		due := []int{slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == later.Tag })}
+		if err := r.inspectImages(ctx, u, p.settings, due, containersFor(u, due)); err != nil {
+			_, err = r.describeObstacle(u, p.settings, err)
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,253 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/client-go/tools/events"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/origins"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
+	"github.com/candor-dev/candor/internal/migrate"
+)
+
+// +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=update
+
+// obsoleteRetention is how long an obsolete ImageUpdate is kept, so that a rollback needs no new scan or notification.
+const obsoleteRetention = 24 * time.Hour
+
+// Reconciler writes the status of ImageUpdates, except for the pull request and the notifications.
+type Reconciler struct {
+	Sources
+	Registry *registry.Client
+	Origins  *origins.Reader
+	Charts   Charts
+	Secrets  *secrets.Secrets
+	Recorder events.EventRecorder
+	Metrics  *Metrics
+	// ScanAPIs has a Runner for each provider whose scanner takes requests.
+	ScanAPIs map[string]*apiscan.Runner
+	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
+	ClusterNamespace string
+	// Platforms lists the platforms that a candidate must keep.
+	Platforms imageupdate.Platforms
+	// Process identifies this run of the manager.
+	Process string
+
+	// lifetime ends when the controller stops. It is set before the first reconciliation.
+	lifetime context.Context
+	slots    scanSlots
+	retries  retries
+	results  *sizedcache.Cache[resultKey, scanResult]
+	// images maps namespaces to the []reportedImage in their reports.
+	images *lru.LRUExpireCache
+	// origins maps originKeys to values for status.origin, and releaseKeys to the ReleaseStates that were recently confirmed.
+	origins *lru.LRUExpireCache
+	// owners maps ownerKeys to the results of FindOwner.
+	owners *lru.LRUExpireCache
+	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
+	obstacles *lru.LRUExpireCache
+}
+
+// progress is the state of one reconciliation.
+type progress struct {
+	u        *candorv1alpha1.ImageUpdate
+	settings *imageupdate.Settings
+	result   lifecycle.SyncResult
+	// chartState is the value for status.registryCheck, which may not exist until the tags have been searched.
+	chartState candorv1alpha1.ChartState
+	// recheck is the time until a step that does not decide the result must run again, or zero.
+	recheck time.Duration
+	// hasSearched is true if a search for candidates has succeeded.
+	hasSearched bool
+	// hasDroppedSeries is true if the search must continue beyond a series that has ended.
+	hasDroppedSeries bool
+	// isJudged is true if all candidates have a current verdict.
+	isJudged bool
+	// isDone skips the remaining steps.
+	isDone bool
+}
+
+// Sync implements lifecycle.Syncer. Tags and versions of a chart take the same steps. Each ImageUpdate of a chart's release reaches the
+// same verdicts, from shared renderings and scans.
+func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	ctx = cache.RememberWorkloads(ctx)
+	migrate.ImageUpdateStatus(&u.Status)
+	if err := r.slots.restore(ctx); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	settings, err := cache.GetFixes(ctx, r.Client, u.Namespace, r.ClusterNamespace)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	if settings == nil || len(u.Spec.Containers) == 0 {
+		return r.retire(ctx, u)
+	}
+	if settings.Provider != imageupdate.ProviderOf(u) || r.isStarting(settings.Provider) { // the spec follows the settings
+		return lifecycle.SyncResult{}, lifecycle.ErrPending
+	}
+	p := &progress{u: u, settings: settings}
+	for _, step := range []func(context.Context, *progress) error{
+		r.findOrigin,
+		r.skipIgnoredImage,
+		r.skipManagedImage,
+		r.listCandidates,
+		r.skipIgnoredRelease,
+		r.trackAdditions,
+		r.dateEarlierOffer,
+		r.renewScan,
+		r.scanCandidates,
+		r.propose,
+		r.renewReadiness,
+		r.dateLaterRelease,
+	} {
+		if err := step(ctx, p); err != nil {
+			return lifecycle.SyncResult{}, err
+		}
+		if p.isDone {
+			break
+		}
+	}
+	if err := r.advise(ctx, p); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, p.recheck)
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, originRecheck(u))
+	p.result.AfterStatusUpdate = func() { r.slots.wakeNext(ctx) }
+	return conclude(u, p.result), nil
+}
+
+// silentReasons lists the reasons that cause no event.
+var silentReasons = []string{
+	candorv1alpha1.ReasonScanning, candorv1alpha1.ReasonObsolete, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonImageIgnored,
+}
+
+// conclude sets status.state to match the result.
+func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
+	u.Status.State = nextstep.SummarizeState(u, result.Reason)
+
+	confirmsPullRequest := result.Reason == candorv1alpha1.ReasonProposed && u.Status.State == candorv1alpha1.UpdatePullRequestOpen
+	result.Silent = confirmsPullRequest || slices.Contains(silentReasons, result.Reason)
+	return result
+}
+
+// retire withdraws the proposal, and deletes u once it has been obsolete for a while and concerns no open pull request.
+func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	if err := r.withdraw(ctx, u); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	u.Status.Advice = nil
+	result := notReady(candorv1alpha1.ReasonObsolete, "The image has no open Findings, or fixes are disabled.")
+	ready, now := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady), r.Clock.Now()
+	if ready == nil || ready.Reason != candorv1alpha1.ReasonObsolete {
+		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionReady) // the retention starts at the condition's transition
+		result.PollAfter = obsoleteRetention
+		return conclude(u, result), nil
+	}
+	expiration := ready.LastTransitionTime.Add(obsoleteRetention)
+	if expiration.After(now) {
+		result.PollAfter = expiration.Sub(now)
+	} else if !concernsOpenPullRequest(u) {
+		err := r.Client.Delete(ctx, u, client.Preconditions{UID: &u.UID, ResourceVersion: &u.ResourceVersion})
+		return lifecycle.SyncResult{Gone: true}, client.IgnoreNotFound(err)
+	}
+	return conclude(u, result), nil
+}
+
+// concernsOpenPullRequest also counts the pull requests of others, because u's objection to one must last until it is closed.
+func concernsOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
+	pr := u.Status.PullRequest
+	if pr == nil {
+		return false
+	}
+	return pr.IsOpen() || len(pr.Judgments) > 0
+}
+
+// withdraw removes the proposal and cancels a running scan.
+func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	u.Status.SetOffer(nil)
+	u.Status.Readiness = nil
+	u.Status.ScanRequestTime = metav1.Time{}
+	r.slots.leave(u)
+	return r.cancelScan(ctx, u)
+}
+
+// cancelScan ends a running scan and releases its requests, if that is allowed.
+func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	if imageupdate.IsScanRunning(u) {
+		u.Status.Scan.EndTime = metav1.NewTime(r.Clock.Now())
+		u.Status.Scan.InputsHash, u.Status.Scan.FixableHash = "", ""
+	}
+	if err := r.releaseScan(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
+		return err
+	}
+	return nil
+}
+
+func notReady(reason, message string) lifecycle.SyncResult {
+	return lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
+}
+
+// SetupWithManager registers the imageupdate controller.
+func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
+	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
+	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.obstacles = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.slots.Sources = &r.Sources
+	r.retries = newRetries()
+	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
+	}
+	updatesOf := func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
+	}
+	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
+	err := errors.Join(
+		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
+		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
+			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
+			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
+			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
+			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
+			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releasesNextTo), builder.WithPredicates(affectsRelease)).
+			WatchesRawSource(source.Func(r.watchScanReports)).
+			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
+				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,
+			})))
+	if err != nil {
+		return fmt.Errorf("setting up the imageupdate controller: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,83 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"errors"
+	"path"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+)
+
+// renewScan makes the daily scan due for a pull request that could be ready.
+func (r *Reconciler) renewScan(_ context.Context, p *progress) error {
+	if claimed := judgment.FindClaimed(p.u); claimed != nil {
+		imageupdate.ExpireVerdict(p.u, claimed, r.Clock.Now())
+	}
+	return nil
+}
+
+// renewReadiness checks the tags of a pull request that could be ready. If one has moved, a search finds the new image.
+func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
+	u, now := p.u, r.Clock.Now()
+	claimed := judgment.FindClaimed(u)
+	if claimed == nil {
+		u.Status.Readiness = nil
+		return nil
+	}
+
+	if !judgment.IsTagCheckDue(u, claimed, now) {
+		p.recheck = lifecycle.Earliest(p.recheck, lifecycle.UntilTime(u.Status.Readiness.CheckTime.Add(judgment.TagCheckInterval), now))
+		return nil
+	}
+
+	check := r.checkTags(ctx, p, claimed)
+	if _, isFault := errors.AsType[*fault.Fault](check.Err); check.Err != nil && !isFault {
+		return check.Err
+	}
+
+	u.Status.Readiness = judgment.NewReadiness(u, claimed, check, now)
+	p.recheck = lifecycle.Earliest(p.recheck, judgment.TagCheckInterval)
+
+	if isNews := check.HasMoved && imageupdate.IndexOf(u, claimed) >= 0; isNews && u.Status.RegistryCheck != nil {
+		u.Status.RegistryCheck.NextTime = metav1.NewTime(now).Rfc3339Copy()
+	}
+	return nil
+}
+
+// checkTags sends one HEAD request for each image of a candidate. Docker Hub does not count those as pulls.
+func (r *Reconciler) checkTags(ctx context.Context, p *progress, c *candorv1alpha1.Candidate) judgment.TagCheck {
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+
+	pinned := ptr.Deref(p.u.Status.RegistryCheck, candorv1alpha1.RegistryCheck{}).PinnedRepositories
+	for _, change := range imageupdate.Changes(p.u.Spec.Image, *c) {
+		if change.To.Tag == "" || slices.Contains(pinned, path.Join(change.To.Registry, change.To.Repository)) {
+			continue
+		}
+
+		var digest string
+		err := r.withRepository(ctx, p.u, change.To, p.settings, func(repository *registry.Repository) (err error) {
+			digest, err = repository.Resolve(ctx, change.To.Tag)
+			return err
+		})
+		if err != nil {
+			return judgment.TagCheck{Err: err}
+		}
+		if digest != change.To.Digest {
+			return judgment.TagCheck{HasMoved: true}
+		}
+	}
+	return judgment.TagCheck{}
+}

@@ -1,0 +1,106 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// indexScanning selects the ImageUpdates that wait for reports, by the namespace of their Jobs or by anyNamespace.
+const indexScanning, anyNamespace = "scanning", "*"
+
+func scanningKeys(o client.Object) []string {
+	if u := o.(*candorv1alpha1.ImageUpdate); imageupdate.IsScanRunning(u) && len(jobsOf(u))+len(u.Status.Scan.Requests) > 0 {
+		return []string{anyNamespace, jobNamespace(u)}
+	}
+	return nil
+}
+
+// slotRank is the rank in the work queue of an ImageUpdate that holds a slot, or whose turn has come. A scan takes several
+// reconciliations. With a lower rank, each would wait for the searches of all other images, while those images wait for the slot.
+const slotRank = int(imageupdate.PriorityNewExploit) + 1
+
+func (r *Reconciler) rankOf(u *candorv1alpha1.ImageUpdate) int {
+	if imageupdate.IsScanRunning(u) {
+		return slotRank
+	}
+	return int(imageupdate.ScanPriority(u, r.Clock.Now()))
+}
+
+// scanSlots connects the queue for scans to the stored scans, and to the controller's workers.
+type scanSlots struct {
+	*Sources
+	// enqueue is set before the first reconciliation.
+	enqueue func(reconcile.Request)
+
+	mu    sync.Mutex
+	queue *imageupdate.Queue
+}
+
+// restore fills the queue once. It must precede all other methods.
+func (s *scanSlots) restore(ctx context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.queue != nil {
+		return nil
+	}
+	var all candorv1alpha1.ImageUpdateList
+	if err := s.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
+		return fmt.Errorf("listing ImageUpdates: %w", err)
+	}
+	s.queue = imageupdate.NewQueue(all.Items, s.Clock.Now())
+	return nil
+}
+
+// acquire reports whether u can start a scan. Otherwise, u waits in the queue.
+func (s *scanSlots) acquire(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	scanning, err := s.listScanning(ctx)
+	return err == nil && s.queue.Admit(u, scanning, s.Clock.Now()), err
+}
+
+func (s *scanSlots) join(u *candorv1alpha1.ImageUpdate) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.queue.Join(u, s.Clock.Now())
+}
+
+func (s *scanSlots) leave(u *candorv1alpha1.ImageUpdate) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.queue.Leave(u)
+}
+
+// wakeNext enqueues the ImageUpdates whose turn has come, so that no slot stays free until their next poll.
+func (s *scanSlots) wakeNext(ctx context.Context) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.queue.IsEmpty() {
+		return
+	}
+	scanning, err := s.listScanning(ctx)
+	if err != nil { // that poll reports the error
+		return
+	}
+	for _, key := range s.queue.Next(scanning, s.Clock.Now()) {
+		s.enqueue(reconcile.Request{NamespacedName: key})
+	}
+}
+
+func (s *scanSlots) listScanning(ctx context.Context) ([]candorv1alpha1.ImageUpdate, error) {
+	var list candorv1alpha1.ImageUpdateList
+	if err := s.Client.List(ctx, &list, client.MatchingFields{indexScanning: anyNamespace}, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("listing the running scans: %w", err)
+	}
+	return list.Items, nil
+}

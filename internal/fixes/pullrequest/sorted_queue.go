@@ -1,0 +1,154 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"slices"
+	"sync"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// SortedQueue finds a proposal's turn from the head of a Queue, and stops when the budgets are used up. It is safe for concurrent use.
+type SortedQueue struct {
+	Queue
+
+	// positions lists the most urgent claim first. Many checks need only the holders, so it sorts on its first call.
+	positions func() []position
+	// open has the number of open pull requests in each namespace. holders and holdersByPlace have their ImageUpdates.
+	open           map[string]int32
+	holders        sets.Set[types.NamespacedName]
+	holdersByPlace map[string][]*candorv1alpha1.ImageUpdate
+}
+
+type position struct {
+	claim
+	settings func() *imageupdate.Settings
+	// isCounted is true if the limits already count the ImageUpdate, so it can have room where others have none.
+	isCounted bool
+}
+
+// Sort prepares q for the checks of many proposals.
+func (q Queue) Sort() *SortedQueue {
+	s := &SortedQueue{
+		Queue: q, open: map[string]int32{}, holders: sets.New[types.NamespacedName](), holdersByPlace: map[string][]*candorv1alpha1.ImageUpdate{},
+		positions: sync.OnceValue(q.sortPositions),
+	}
+	for i := range q.Updates {
+		u := &q.Updates[i]
+		record := u.Status.PullRequest
+		if HoldsPlace(record) {
+			s.open[u.Namespace]++
+			s.holders.Insert(keyOf(u))
+			s.holdersByPlace[record.PlaceHash] = append(s.holdersByPlace[record.PlaceHash], u)
+		}
+	}
+	return s
+}
+
+func (q Queue) sortPositions() []position {
+	var positions []position
+	for i := range q.Updates {
+		u := &q.Updates[i]
+		for _, c := range q.listClaims(u) {
+			positions = append(positions, position{
+				claim:     c,
+				settings:  sync.OnceValue(func() *imageupdate.Settings { return q.SettingsFor(u.Namespace) }),
+				isCounted: HoldsPlace(u.Status.PullRequest) || FindReservation(q.Operating, u, q.Now) != nil,
+			})
+		}
+	}
+	slices.SortFunc(positions, func(a, b position) int { return q.compare(a.claim, b.claim) })
+	return positions
+}
+
+// FindHolder returns another ImageUpdate whose open pull request changes a place, or nil.
+func (q *SortedQueue) FindHolder(u *candorv1alpha1.ImageUpdate, placeHash string) *candorv1alpha1.ImageUpdate {
+	for _, other := range q.holdersByPlace[placeHash] {
+		if !isSame(other, u) {
+			return other
+		}
+	}
+	return nil
+}
+
+// WaitFor returns nil if u can open a pull request for a place now. That is the case if the limits still have room after each more urgent
+// image has taken what its own limits allow.
+func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) *Wait {
+	room := q.newRoom(u)
+	wait := room.clone().take(q.claimOfProposal(u), settings)
+	switch {
+	case wait != nil && wait.Reason == candorv1alpha1.WaitBudget:
+		room.now = wait.ResetTime
+		if q.isCrowdedOut(room, u, settings, placeHash) {
+			wait.isBehind = true
+			wait.Message = wait.limit + " is exhausted, and more urgent images are next. Wait, or raise maxPullRequests." + wait.warning
+		}
+		return wait
+	case wait != nil:
+		return wait
+	case FindReservation(q.Operating, u, q.Now) == nil && q.isCrowdedOut(room, u, settings, placeHash):
+		return &Wait{
+			Reason:  candorv1alpha1.WaitMoreUrgent,
+			Message: "The remaining pull requests are held for more urgent images. Candor waits up to an hour for their scans.",
+		}
+	case imageupdate.NeedsRecheck(u, q.Now):
+		return &Wait{
+			Reason:  candorv1alpha1.WaitScan,
+			Message: "The pull request opens once another scan has confirmed the proposal. The Ready condition has the state of that scan.",
+		}
+	default:
+		return nil
+	}
+}
+
+// isCrowdedOut reports whether more urgent images leave u nothing of the given room, which it uses up.
+func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
+	own := q.claimOfProposal(u)
+	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
+	fullNamespaces := sets.New[string]()
+	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
+	for _, other := range q.positions()[:end] {
+		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {
+			continue
+		}
+		if ahead, isAhead := q.findClaimAhead(other.update, own); !isAhead || ahead != other.claim {
+			continue
+		}
+		place := recordOf(other.update).PlaceHash
+		if place != "" && served.Has(place) {
+			continue
+		}
+		theirs := other.settings()
+		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.claim, theirs) != nil {
+			fullNamespaces.Insert(other.update.Namespace)
+			continue
+		}
+		served.Insert(place)
+		if left.clone().take(own, settings) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// newRoom counts own instead of its version in the queue, which can be another one.
+func (q *SortedQueue) newRoom(own *candorv1alpha1.ImageUpdate) *room {
+	r := &room{operating: *q.Operating, open: q.open, added: map[string]int32{}, now: q.Now}
+	if q.holders.Has(keyOf(own)) {
+		r.added[own.Namespace]--
+	}
+	if HoldsPlace(own.Status.PullRequest) {
+		r.added[own.Namespace]++
+	}
+	return r
+}
+
+func keyOf(u *candorv1alpha1.ImageUpdate) types.NamespacedName {
+	return types.NamespacedName{Namespace: u.Namespace, Name: u.Name}
+}

@@ -1,0 +1,154 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// maxCellBytes is the maximum length of a description in a table. The JSON output is not truncated.
+const maxCellBytes = 80
+
+func (o *options) newSuppressionsCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the Suppressions in force", Args: cobra.MaximumNArgs(1),
+		ValidArgsFunction: o.completeFinding,
+		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
+number of open Findings that each one covers, and the exploited IDs it hides.
+
+If you name a Finding, the command lists its suppressed vulnerabilities instead,
+each with its source and reason.`,
+		Example: "  kubectl candor suppressions -A\n  kubectl candor suppressions web-nginx-trivy-fa8dd5a24c3a -n team-a",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 && o.allNamespaces {
+				return errors.New("use -n instead of -A to select the Finding's namespace")
+			}
+			if len(args) > 0 {
+				return o.forEachTarget(cmd, args[0], preferPlans, func(s *source, f *candorv1alpha1.Finding) error {
+					return o.showDecisions(cmd, s, f)
+				})
+			}
+			s, err := o.newSource()
+			if err == nil {
+				_, err = answer(cmd, []*source{s}, o.newExceptionsQuestion(cmd))
+			}
+			return err
+		},
+	}
+	o.addAllNamespacesFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
+	return cmd
+}
+
+func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Exception] {
+	return question[[]triage.Exception]{
+		topics: []load.Topic{load.TopicExceptions}, requires: []*load.Kind{load.Suppressions, load.Findings}, keep: keepForBasis,
+		ask: func(_ context.Context, c *cluster) ([]triage.Exception, error) {
+			return c.Rules.ListExceptions(c.Namespaces, c.Findings, c.Time), nil
+		},
+		print: func(parts [][]triage.Exception, g *grounds) error {
+			const unreadable = "You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record."
+			exceptions := parts[0]
+			hasUnreadable := slices.ContainsFunc(exceptions, func(e triage.Exception) bool { return len(e.Covers) == 0 })
+			switch {
+			case o.output != "":
+				if hasUnreadable {
+					g.add([]string{unreadable})
+				}
+				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": exceptions})
+			case len(exceptions) == 0:
+				g.printEmpty(cmd, "No Suppressions or VEXSources were found in %s.", "Expired Suppressions are not listed.")
+				return nil
+			}
+			if hasUnreadable {
+				defer cmd.PrintErrln(unreadable)
+			}
+			return printExceptions(cmd.OutOrStdout(), exceptions)
+		},
+	}
+}
+
+func printExceptions(w io.Writer, exceptions []triage.Exception) error {
+	const unknown = "<unknown>"
+	rows := [][]string{{"NAMESPACE", "SOURCE", "FINDINGS", "EXPLOITED", "EXPIRES", "COVERS", "REASON"}}
+	for _, e := range exceptions {
+		expires := formatExpiration(e.ExpirationTime, e.EndsWithFix)
+		if e.Reason == "" {
+			expires = unknown
+		}
+		covers := make([]string, len(e.Covers))
+		for i, selector := range e.Covers { // a long list of IDs must not hide the other selectors
+			covers[i] = findings.Truncate(selector, maxCellBytes/2)
+		}
+		rows = append(rows, []string{
+			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, strconv.Itoa(e.Findings), triage.FormatNames(e.Exploited), expires,
+			cmp.Or(strings.Join(covers, "; "), unknown), findings.Truncate(cmp.Or(e.Reason, unknown), maxCellBytes),
+		})
+	}
+	return printTable(w, withoutEmpty(rows, "EXPLOITED"))
+}
+
+func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
+	planner, warnings, err := s.readPlanner(cmd.Context())
+	if err != nil {
+		return err
+	}
+	decisions, gaps, err := planner.ListDecisions(cmd.Context(), f)
+	if err != nil {
+		return err
+	}
+	warnings = append(append([]string{}, gaps...), warnings...)
+	defer printWarnings(cmd, incompleteList, warnings)
+	if o.output != "" {
+		return printJSON(cmd.OutOrStdout(), map[string]any{"items": decisions, "warnings": warnings})
+	}
+	if len(decisions) == 0 && len(gaps) > 0 {
+		cmd.PrintErrf("The suppressed vulnerabilities of Finding %s are unknown.\n", f.Name)
+		return nil
+	}
+	if len(decisions) == 0 {
+		cmd.PrintErrf("No suppressed vulnerabilities were found in Finding %s.\n", f.Name)
+		return nil
+	}
+	rows := [][]string{{"ID", "PACKAGE", "EXPLOITED", "SOURCE", "EXPIRES", "JUSTIFICATION", "REASON"}}
+	for _, d := range decisions {
+		if d.Author != "" {
+			d.Source += " (" + d.Author + ")"
+		}
+		exploited := ""
+		if d.IsExploited {
+			exploited = "yes"
+		}
+		rows = append(rows, []string{
+			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime, d.EndsWithFix), cmp.Or(d.Justification, "<none>"),
+			findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
+		})
+	}
+	return printTable(cmd.OutOrStdout(), withoutEmpty(rows, "EXPLOITED"))
+}
+
+func formatExpiration(t time.Time, endsWithFix bool) string {
+	switch {
+	case !t.IsZero():
+		return t.UTC().Format(time.RFC3339)
+	case endsWithFix:
+		return "on fix"
+	default:
+		return "never"
+	}
+}

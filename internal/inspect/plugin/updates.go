@@ -1,0 +1,164 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// stepRoom is the length in bytes up to which a row keeps the details of its step.
+const stepRoom = 320
+
+func (o *options) newUpdatesCommand() *cobra.Command {
+	var limit int
+	var contexts []string
+	cmd := &cobra.Command{
+		Use: "updates", Short: "Show the pull requests to merge, and the other updates", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
+		Long: `Show each image or chart for which a policy enables fixes, starting with the
+most urgent. Namespaces share an image's row if they have the same next step.
+Each row has one of these states:
+
+- ReadyToMerge: a pull request changes nothing but one update, and a recent scan
+  shows that its image is better. In JSON, commit, base and title say what was
+  judged, and readyUntil is the time when that result ends.
+- Waiting: the update continues without you, for example after a scan, or once
+  the image has reached the policy's minimum age.
+- Blocked: Candor continues once you have removed the cause.
+- NeedsPerson: you have to rebuild, restart, edit Git or weigh a trade-off.
+- Declined: a user closed or reverted the pull request, or the policy ignores
+  the image.
+
+SEVERITY is that of the running image, as in top. JSON has it in imageSeverity,
+while severity is that of the most urgent vulnerability that the update is for.
+
+In JSON, message has the step, or the obstacle and its remedy. If the search has
+found no better image, cause says why. If the search is held up, cause has the
+advice for the meantime.`,
+		Example: "  kubectl candor updates -A\n  kubectl candor updates -n team-a -o json",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return o.newUpdatesQuestion(cmd, limit).run(cmd, o, contexts)
+		},
+	}
+	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to rank several clusters together.")
+	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. Set to 0 to show all rows.")
+	o.addAllNamespacesFlag(cmd)
+	o.addSelectorFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
+	return cmd
+}
+
+// clusterUpdate is a row of the updates command. Cluster is empty if there is only one.
+type clusterUpdate struct {
+	Cluster string `json:"cluster,omitempty"`
+	*triage.UpdateRow
+}
+
+// updateList is the result of the updates command for one cluster.
+type updateList struct {
+	rows        []clusterUpdate
+	areFixesOff bool
+}
+
+func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[updateList] {
+	return question[updateList]{
+		topics:   []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits, load.TopicUpdates},
+		requires: []*load.Kind{load.Findings, load.Updates}, keep: keepForBasis, ask: rankUpdates,
+		print: func(parts []updateList, g *grounds) error {
+			updates := []clusterUpdate{}
+			areFixesOff := true
+			for _, part := range parts {
+				updates = append(updates, part.rows...)
+				areFixesOff = areFixesOff && part.areFixesOff
+			}
+
+			slices.SortStableFunc(updates, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
+			switch {
+			case o.output != "":
+				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
+			case len(updates) == 0 && areFixesOff:
+				printLine(fitTerminal(cmd.ErrOrStderr()), "There are no updates in %s, because fixes are off. "+
+					"To have Candor search for better images, set spec.fixes.mode to Suggest in your policy.", g.describePlace())
+				return nil
+			case len(updates) == 0:
+				g.printEmpty(cmd, "There are no updates in %s. Either no image needs one, or no policy sets spec.fixes.mode to Suggest or PullRequest.",
+					"To list the vulnerable images, run: kubectl candor images -A")
+				return nil
+			}
+			updates, printOmitted := limitRows(cmd, updates, limit)
+			defer printOmitted()
+			return printUpdates(cmd, updates, o.clock.Now())
+		},
+	}
+}
+
+func rankUpdates(_ context.Context, c *cluster) (updateList, error) {
+	selected := make([]*candorv1alpha1.Finding, len(c.Findings))
+	for i := range c.Findings {
+		selected[i] = &c.Findings[i]
+	}
+	var rows []clusterUpdate
+	for _, row := range triage.ListUpdates(c.Updates, selected, c.Time) {
+		rows = append(rows, clusterUpdate{c.name, row})
+	}
+	return updateList{rows, c.AreFixesOff("")}, nil
+}
+
+func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) error {
+	rows := [][]string{{"CLUSTER", "SEVERITY", "NAMESPACE", "UPDATE", "OWNERS", "REMOVES", "STATE", "NEXT STEP"}}
+	causes := nextstep.Causes{}
+	var shortened *candorv1alpha1.Finding
+	for _, u := range updates {
+		severity := u.ImageSeverity
+		if u.IsExploited {
+			severity += ", exploited"
+		} else if u.IsOverdue {
+			severity += ", overdue"
+		}
+		sentences, isCut := causes.Shorten(u.Step, u.Title()).Sentences(now).Fit(stepRoom)
+		step := sentences.String()
+		if isCut {
+			step, shortened = step+" …", cmp.Or(shortened, u.Findings[0])
+		}
+		rows = append(rows, []string{
+			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), describeRemoved(u.UpdateRow),
+			string(u.State), step,
+		})
+	}
+	err := printTableWithNotes(cmd.OutOrStdout(), withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
+	if shortened != nil {
+		printLine(cmd.ErrOrStderr(), "A step that ends with … has more to it. For the first such step, run: kubectl candor fix %s -n %s",
+			shortened.Name, shortened.Namespace)
+	}
+	return err
+}
+
+func describeRemoved(u *triage.UpdateRow) string {
+	if u.Removed == nil {
+		return "-"
+	}
+	text := fmt.Sprint(u.Removed.Total)
+	if severe := u.DescribeSevere(); severe != "" {
+		text += " (" + severe + ")"
+	}
+	if u.Added == nil || u.Added.Total == 0 {
+		return text
+	}
+	text += fmt.Sprint(", adds ", u.Added.Total)
+	if severe := u.DescribeSevereAdded(); severe != "" {
+		text += " (" + severe + ")"
+	}
+	return text
+}

@@ -1,0 +1,143 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// maxTimelineRows is the maximum number of changes in the timeline table.
+const maxTimelineRows = 20
+
+func (o *options) newWhyCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "why (FINDING | KIND/NAME)", Short: "Show what happened to a Finding, and why", Args: requireTarget,
+		ValidArgsFunction: o.completeFinding,
+		Long: `Show when a Finding was detected, whether notifications were sent, and whether
+the Finding was explained or suppressed. Each step has a reason, such as the pod
+that still runs an old image. The output also has the entries that are due
+first, up to 10 events, and the successor of a Replaced Finding.
+
+A timeline shows the last 20 changes to the entries. JSON output has all of
+them.
+
+- Detected: Candor first saw the entry. An entry that is older than the history
+  gets the date of its Finding.
+- Returned, Escalated: the entry was reported again, or became more severe. Only
+  the latest of these changes is shown.
+- FixAvailable: a fixed version was published.
+- Suppressed, SuppressionEnded: a suppression started or ended. Only the latest
+  of these changes is shown.
+- Fixed: a scan proved that the entry is gone.
+- WorkloadGone, OutOfPolicy, Stale: the entry was closed without proof of a fix.`,
+		Example: "  kubectl candor why deployment/web -n team-a",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return o.forEachTarget(cmd, args[0], nil, func(s *source, f *candorv1alpha1.Finding) error {
+				history, missing, err := readHistory(cmd.Context(), s, f)
+				if err != nil {
+					return err
+				}
+				now := o.clock.Now()
+				steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
+				defer printWarnings(cmd, incompleteHistory, gaps)
+				printWarnings(cmd, "some reasons may be missing. ", missing)
+				if o.output != "" {
+					return printJSON(cmd.OutOrStdout(), map[string]any{
+						"items": steps, "timeline": timeline, "dueFirst": history.DueFirst(), "historyGaps": gaps,
+					})
+				}
+				if err := printSteps(cmd.OutOrStdout(), f, steps); err != nil {
+					return err
+				}
+				return printTimeline(cmd.OutOrStdout(), timeline, now)
+			})
+		},
+	}
+	o.addOutputFlag(cmd, "json", "wide")
+	return cmd
+}
+
+// readHistory reads the resources that explain the state of a Finding, and describes those that are missing. Few users may read the
+// cluster-scoped ones, so the steps only say what is unknown without them.
+func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*triage.History, []string, error) {
+	snapshot, err := s.newLister().read(ctx, s.clock, load.TopicExceptions)
+	if err != nil {
+		return nil, nil, err
+	}
+	h := &triage.History{
+		Finding: f, Policies: snapshot.Policies.For(findings.IdentityOf(f)), Rules: snapshot.Rules.In(f.Namespace),
+		OperatingPolicy: snapshot.OperatingPolicy,
+	}
+	missing := load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)
+	check := func(kinds string, err error) {
+		if apierrors.IsForbidden(err) {
+			missing = append(missing, fmt.Sprintf("You do not have permission to list %s in namespace %s.", kinds, f.Namespace))
+		} else if err != nil {
+			missing = append(missing, fmt.Sprintf("Listing %s failed: %v.", kinds, err))
+		}
+	}
+	var events corev1.EventList
+	check("events", s.client.List(ctx, &events, client.InNamespace(f.Namespace), client.MatchingFields{"involvedObject.uid": string(f.UID)}))
+	h.Events = events.Items
+	if f.Spec.Observed == candorv1alpha1.OutcomeReplaced {
+		h.Others, err = listValid[candorv1alpha1.Finding](ctx, s, load.Findings)
+		check(load.Findings.String(), err)
+	}
+	var explanation candorv1alpha1.Explanation
+	if ref := f.Status.Explanation; ref != nil && s.client.Get(ctx, client.ObjectKey{Name: ref.Name}, &explanation) == nil {
+		h.Explanation = &explanation
+	}
+	return h, missing, nil
+}
+
+func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) error {
+	workload := findings.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
+	content := f.Spec.Summary
+	if triage.HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 { // the summary also counts each further package
+		content = strings.TrimSuffix(strings.Join(triage.DescribeEntries(f), "; ")+"; image "+triage.ImageOf(f), "; image ")
+	}
+	owner := ""
+	if f.Owner() != "" {
+		owner = ", owner " + f.Owner()
+	}
+	printLine(w, "%s (%s in namespace %s%s)", f.Name, workload, f.Namespace, owner)
+	printLine(w, "%s: %s", f.Status.Severity, findings.Clean(content, 1024))
+	fmt.Fprintln(w)
+	rows := [][]string{{"STEP", "RESULT", "REASON"}}
+	for _, s := range steps {
+		rows = append(rows, []string{s.Name, s.Result, s.Reason})
+	}
+	return printTable(w, rows)
+}
+
+func printTimeline(w io.Writer, timeline []triage.TimelineEntry, now time.Time) error {
+	if len(timeline) == 0 {
+		return nil
+	}
+	fmt.Fprintln(w)
+	if earlier := len(timeline) - maxTimelineRows; earlier > 0 {
+		fmt.Fprintf(w, "The table omits %s. To show all changes and IDs, add -o json.\n", findings.FormatCount(earlier, "earlier change"))
+		timeline = timeline[earlier:]
+	}
+	rows := [][]string{{"WHEN", "CHANGE", "COUNT", "IDS"}}
+	for _, e := range timeline {
+		rows = append(rows, []string{triage.FormatAge(e.Time.Time, now), string(e.Change), strconv.Itoa(len(e.IDs)), triage.FormatNames(e.IDs)})
+	}
+	return printTable(w, rows)
+}

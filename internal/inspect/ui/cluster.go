@@ -1,0 +1,108 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"k8s.io/utils/clock"
+
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// maxAge is the age of the data at which a request for a page causes the cluster to be read again.
+const maxAge = 5 * time.Minute
+
+// phase is the part of a cluster that is being read.
+type phase int
+
+const (
+	idle phase = iota
+	readingFindings
+	readingReports
+)
+
+// clusterState is what is known about a cluster.
+type clusterState struct {
+	context string
+	// index is nil until the first read succeeds. If a later read fails, index keeps the previous data and err is set.
+	index *index
+	err   error
+	phase phase
+	// findings is the number of Findings read so far.
+	findings int
+	endTime  time.Time
+	// reports can be nil.
+	reports triage.ReportLister
+	// user and isBehind are set only on the shared page.
+	user     User
+	isBehind bool
+	// isPreview is true if the Findings are not from an installation. The cluster then has no Source.
+	isPreview bool
+}
+
+// cluster reads a Source in the background, so that no page waits for it.
+type cluster struct {
+	source Source
+	clock  clock.PassiveClock
+	mutex  sync.Mutex
+	state  clusterState
+	// stop cancels the latest read.
+	stop context.CancelFunc
+}
+
+// update changes the state and returns a copy of it.
+func (c *cluster) update(change func(*clusterState)) clusterState {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	change(&c.state)
+	return c.state
+}
+
+func (c *cluster) currentState() clusterState { return c.update(func(*clusterState) {}) }
+
+// refresh starts to read the cluster, unless it is being read or the last attempt is more recent than age. If age is zero, it does not wait
+// for the reports, which can take minutes.
+func (c *cluster) refresh(ctx context.Context, age time.Duration) {
+	c.update(func(s *clusterState) {
+		if s.isPreview {
+			return
+		}
+		if s.phase == readingReports && age == 0 {
+			c.stop()
+			s.phase = idle
+		}
+		if s.phase == idle && c.clock.Since(s.endTime) >= age {
+			ctx, c.stop = context.WithCancel(ctx)
+			s.phase, s.findings = readingFindings, 0
+			go c.read(ctx)
+		}
+	})
+}
+
+func (c *cluster) read(ctx context.Context) {
+	snapshot, err := c.source.Read(ctx, func(n int) { c.update(func(s *clusterState) { s.findings = n }) })
+	var x *index
+	if err == nil {
+		x, err = indexFindings(c.source.Context(), snapshot).withoutReports(ctx)
+	}
+	if err != nil {
+		c.update(func(s *clusterState) { s.err, s.phase, s.endTime = err, idle, c.clock.Now() })
+		return
+	}
+	c.update(func(s *clusterState) { s.index, s.err, s.phase = x, nil, readingReports })
+	var full *index
+	reports, err := readReports(ctx, c.source, snapshot)
+	if err == nil {
+		full, err = x.withReports(ctx, reports)
+	}
+	c.update(func(s *clusterState) {
+		if ctx.Err() == nil {
+			s.index, s.err, s.phase, s.endTime = cmp.Or(full, x), err, idle, c.clock.Now()
+		}
+	})
+}

@@ -1,0 +1,38 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/test/support/builder"
+)
+
+func TestASeverityKeepsItsDeadlineIfAllEntriesAreSuppressed(t *testing.T) {
+	f := newRecordedFinding("shop", "trivy")
+	applyScan(&f, 5, "suppressed")
+
+	_, period, _ := exportMarch(t, 32, f)
+	NewWithT(t).Expect(period).To(ContainSubstring("Deadline: 20 days"))
+	NewWithT(t).Expect(period).NotTo(ContainSubstring("spec.deadlines"))
+}
+
+func TestTheLastDayOfASuppressionWithoutADate(t *testing.T) {
+	for isUntilFix, want := range map[bool]string{false: "Never", true: "When a fix is available"} {
+		rule := builder.Suppression("shop", "accepted", "")
+		rule.Spec.UntilFixAvailable = isUntilFix
+		rules := triage.NewRuleSet(suppression.Resources{Suppressions: []candorv1alpha1.Suppression{*rule}})
+
+		var report strings.Builder
+		err := exportOf(t, load.Snapshot{Time: march(32).Time, Rules: rules}, 2, 31).WriteHTML(&report)
+		NewWithT(t).Expect(report.String(), err).To(ContainSubstring(`"Last day">` + want))
+	}
+}

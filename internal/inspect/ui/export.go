@@ -1,0 +1,199 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// Export holds the entries that were present in a period.
+type Export struct {
+	// Start and End are the period. Start is never earlier than the recorded history.
+	Start, End time.Time
+	// Missing lists the reasons why the data may be incomplete.
+	Missing []string
+	// Notes describes the scope, and the limits that every export has.
+	Notes []string
+	// Basis describes the time of the export.
+	Basis triage.Basis
+
+	view *view
+	// hasEnded is true if the period ended before the export.
+	hasEnded bool
+	// details holds the IDs of all classes as they were at End.
+	details []*triage.Detail
+	// id, if set, is the only vulnerability. unrecorded then holds its occurrences that are in no Finding.
+	id         string
+	unrecorded []triage.Occurrence
+}
+
+// newExport covers the cluster, the namespace, the owner and the vulnerability that query selects.
+func newExport(ctx context.Context, query url.Values, states []clusterState, period triage.Period, now time.Time) (*Export, error) {
+	id := strings.TrimSpace(query.Get("id"))
+	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}, "owner": {query.Get("owner")}}
+	v, err := newView(page{title: "Vulnerability report", topics: ExportTopics}, query, states, now)
+	if err != nil {
+		return nil, err
+	}
+	if len(v.indexes) == 0 {
+		return nil, errors.New("no cluster has been read yet")
+	}
+	v.IsStatic, v.Now = true, v.ReadTime()
+	e := &Export{view: v, Basis: v.Basis, id: id}
+	if err := e.setPeriod(period.Since, period.Until); err != nil {
+		return nil, err
+	}
+	if err := e.addDetails(ctx); err != nil {
+		return nil, err
+	}
+	if id != "" && !e.hasEnded {
+		e.unrecorded = v.removeRecorded(v.findOccurrences(id), e.details)
+	}
+	e.describeMissing()
+	e.describeScope()
+	return e, ctx.Err()
+}
+
+func (e *Export) addDetails(ctx context.Context) error {
+	v, hasID := e.view, matchID(e.id)
+	for _, x := range v.indexes {
+		byFinding := x.details
+		if e.hasEnded {
+			var err error
+			byFinding, err = x.planner.ListAllDetails(ctx, x.Findings, func(f *candorv1alpha1.Finding) []*triage.Record {
+				if !v.includes(f) {
+					return nil
+				}
+				return x.listRecords(f, e.End)
+			})
+			if err != nil {
+				return err
+			}
+		}
+		e.details = v.appendSelected(e.details, byFinding, func(d *triage.Detail) bool {
+			return d.IsPresentDuring(e.Start, e.End) && (e.id == "" || hasID(d))
+		})
+	}
+	return nil
+}
+
+// setPeriod limits the requested period to the recorded one, and describes the records that it lacks.
+func (e *Export) setPeriod(since, until time.Time) error {
+	now := e.view.Now
+	c := e.view.completeness()
+	recorded := cmp.Or(c.Start, now.Add(-history.DefaultRetention))
+	if recorded.After(now) { // the manager's clock is ahead
+		recorded = now
+	}
+
+	e.Start = latest(since, recorded)
+	e.End = now
+	e.hasEnded = !until.IsZero() && until.Before(now)
+	if e.hasEnded {
+		e.End = until
+	}
+	if e.End.Before(e.Start) {
+		return fmt.Errorf("the history starts on %s, after the end of the period: choose a later period", recorded.UTC().Format(time.DateOnly))
+	}
+
+	if firstDay := recorded.Truncate(day); !since.IsZero() && since.Before(firstDay) {
+		e.Missing = append(e.Missing, fmt.Sprintf(
+			"The period was requested from %s, but the history starts on %s.", formatDate(since), formatDate(recorded)))
+	}
+	e.Missing = append(e.Missing, describeLosses(c, e.Start)...)
+	if c.Start.IsZero() {
+		e.Missing = append(e.Missing, "No Finding is selected, so it is unknown whether Candor has deleted any from this period.")
+	}
+	return nil
+}
+
+func (e *Export) describeMissing() {
+	e.Missing = slices.Concat(e.view.Failures, e.view.Gaps, e.Missing)
+	for _, s := range e.view.states {
+		if isConnecting := s.index == nil && s.err == nil; isConnecting && (e.view.Cluster == "" || e.view.Cluster == s.context) {
+			e.Missing = append(e.Missing, fmt.Sprintf("Cluster %s has not been read yet.", s.context))
+		}
+	}
+	isEmpty := !e.view.HasFindings() && len(e.Basis.Containers) == 0
+	if isEmpty && e.view.HasAllNamespaces() && e.view.indexes[0].Selector == "" {
+		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")
+	}
+	if names := e.view.listUnconfirmed(e.End); len(names) > 0 {
+		e.Missing = append(e.Missing, fmt.Sprintf(
+			"The state at the end of the period is unknown for the stale Finding %s. A later export can differ.", triage.FormatNames(names)))
+	}
+	if n := e.countUnexplained(); n > 0 {
+		e.Missing = append(e.Missing, fmt.Sprintf(
+			"The Suppression is unknown for %s, because it was deleted, no longer matches or cannot be read.", formatCount(n, "suppressed occurrence")))
+	}
+	if e.view.IsBehind() {
+		e.Missing = append(e.Missing, "The cluster has changed since it was read. For current data, download the file again in a minute.")
+	}
+}
+
+// countUnexplained returns the number of suppressed IDs for which no rule was found.
+func (e *Export) countUnexplained() int {
+	n := 0
+	for _, d := range e.details {
+		if d.Suppressed && len(d.Decisions) == 0 {
+			n++
+		}
+	}
+	return n
+}
+
+func (e *Export) describeScope() {
+	v, first := e.view, e.view.indexes[0]
+	switch {
+	case v.Namespace != "":
+		e.Notes = append(e.Notes, fmt.Sprintf("Only namespace %s is included.", v.Namespace))
+	case first.IsLimited && v.IsShared():
+		e.Notes = append(e.Notes, "Only the namespaces in which you can list Findings are included.")
+	case first.IsLimited:
+		e.Notes = append(e.Notes, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", strings.Join(first.Namespaces, ", ")))
+	}
+	if first.Selector != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only Findings with the labels %s are included.", first.Selector),
+			"Only an export without a selector shows whether a namespace has lost Findings because it had too many.")
+	}
+	if v.Owner != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(v.Owner))))
+	}
+	if e.id != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id))
+	}
+	e.Notes = append(e.Notes,
+		"Deleted namespaces are not included. Findings that have been stale for the whole retention period can be missing too.",
+		"Of repeated runs with the same image repository and entries, only some are included.",
+		"Only entries that a policy selects are included. Images, packages, titles and owners are known only for the time of the export.",
+		"The time to fix omits the time during which a vulnerability was suppressed.")
+}
+
+// describePackages lists packages with their versions. A version alone could look like a number or a date to a spreadsheet.
+func describePackages(entries []findings.Entry) string {
+	return joinEach(entries, func(e findings.Entry) string { return strings.TrimSpace(e.Package + " " + e.Installed) })
+}
+
+// joinEach joins the distinct, non-empty descriptions of the items.
+func joinEach[T any](items []T, describe func(T) string) string {
+	var texts []string
+	for _, item := range items {
+		if text := describe(item); text != "" && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	return strings.Join(texts, " | ")
+}
