@@ -332,7 +332,7 @@ pages:
     make deploy: uninstall_chart
   after: kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
 
-- files: docs/operations/upgrade-older.md
+- files: CHANGELOG.md
 
 - files: docs/operations/migrate.md
   before:
