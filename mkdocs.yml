@@ -73,70 +73,59 @@ not_in_nav: |
 nav:
 - Home: README.md
 - Get started:
-  - Preview your cluster: get-started/preview.md
-  - Findings: get-started/findings.md
-  - Your first pull request: get-started/setup.md
-  - Fleet Management: get-started/fleet-management.md
-- Concepts:
+  - Install with OLM: operations/olm.md
+  - Install with Helm, and configure: operations/install.md
+  - Get your first pull request: get-started/setup.md
+  - Act on a message: get-started/message.md
+  - Preview without installing: get-started/preview.md
+  - Tutorial on a test cluster: get-started/findings.md
   - How Candor works: concepts/overview.md
-  - Findings: concepts/findings.md
   - Comparison with alternatives: concepts/comparison.md
-- Findings:
-  - Select problems with a policy: guides/findings/policies.md
+- Find and fix:
+  - Findings: concepts/findings.md
+  - Policies: guides/findings/policies.md
   - kubectl plugin: guides/findings/kubectl-plugin.md
-  - Web page and audit reports: guides/findings/ui.md
+  - Web page and exports: guides/findings/ui.md
+  - Priorities and deadlines: guides/findings/prioritize.md
+  - Respond to a new exploit: guides/findings/new-exploit.md
+  - Image and chart updates: guides/findings/image-updates.md
+  - Private registries: guides/findings/private-registries.md
+  - Pull requests: guides/findings/pull-requests.md
+  - Suppressions: guides/findings/suppress.md
+  - Notifications: guides/findings/notify.md
+  - Owners and tickets: guides/findings/owners.md
+  - LLM explanations: guides/findings/explain.md
   - Shared page: guides/findings/shared-page.md
   - Many clusters: guides/findings/clusters.md
+- Scanners:
   - Trivy Operator: guides/findings/trivy.md
-  - Kyverno and other policy engines: guides/findings/openreports.md
   - Compliance Operator and RHACS: guides/findings/openshift-scanners.md
-  - Decide what to fix first: guides/findings/prioritize.md
-  - Respond to a new exploit: guides/findings/new-exploit.md
-  - Find images that fix vulnerabilities: guides/findings/image-updates.md
-  - Open pull requests: guides/findings/pull-requests.md
-  - Update Helm charts: guides/findings/chart-updates.md
-  - Suppress Findings: guides/findings/suppress.md
-  - Send notifications: guides/findings/notify.md
-  - Owners and tickets: guides/findings/owners.md
-  - Publish Findings to Policy Reporter: guides/findings/policy-reporter.md
-  - Receive signals: guides/findings/receive.md
-  - Explain Findings with an LLM: guides/findings/explain.md
+  - Kyverno and other policy engines: guides/findings/openreports.md
+  - Falco and other senders: guides/findings/receive.md
 - Fleet Management:
+  - Tutorial: get-started/fleet-management.md
   - Pipelines and attributes: guides/fleet/pipelines.md
-  - Import existing pipelines and collectors: guides/fleet/discovery.md
+  - Import pipelines, and move them to Git: guides/fleet/discovery.md
   - Roll out a pipeline change: guides/fleet/rollout.md
-  - Move pipelines to Git: guides/fleet/git.md
   - Attributes from external sources: guides/fleet/attributes.md
   - Tenants: guides/fleet/tenancy.md
 - Operations:
-  - Install with OLM: operations/olm.md
-  - Install and configure: operations/install.md
-  - OpenShift's services: operations/openshift.md
-  - Webhooks and certificates: operations/webhooks.md
+  - Troubleshooting: operations/troubleshooting.md
   - Upgrade: operations/upgrade.md
-  - Upgrade from older versions: operations/upgrade-older.md
+  - OpenShift's services: operations/openshift.md
+  - Monitoring: operations/monitoring.md
+  - Runbooks: runbooks/README.md
+  - Security model: operations/security.md
+  - Hardening: operations/hardening.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
   - Uninstall: operations/uninstall.md
-  - Monitoring: operations/monitoring.md
-  - Troubleshooting: operations/troubleshooting.md
-  - Security model: operations/security.md
-  - Hardening: operations/hardening.md
-  - Runbooks: runbooks/README.md
 - Reference:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
-  - Findings and their history: reference/findings.md
-  - Urgency, deadlines and exploit data: reference/priorities.md
   - Providers: reference/providers.md
-  - Scanners: reference/scanners.md
-  - Suppressions and VEX: reference/suppressions.md
-  - Notifications: reference/notifications.md
-  - Explanations: reference/explanations.md
-  - kubectl plugin: reference/kubectl-plugin.md
-  - Image updates: reference/image-updates.md
-  - Pull requests: reference/pull-requests.md
-  - Fleet Management: reference/fleet.md
+  - Notification payloads: reference/notifications.md
+  - Plugin commands: reference/kubectl-plugin.md
   - Flags: reference/flags.md
   - Metrics: reference/metrics.md
   - Permissions: reference/rbac.md

@@ -108,15 +108,15 @@ func TestOllamaExamplesLimitResponseLength(t *testing.T) {
 	}
 }
 
-// pagesInOrder returns the README, followed by the pages under docs/ in navigation order.
+// pagesInOrder returns the README and the changelog, followed by the pages under docs/ in navigation order.
 func pagesInOrder(t *testing.T) []string {
 	t.Helper()
 	site, err := os.ReadFile(filepath.Join(root, "mkdocs.yml"))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	_, navigation, _ := strings.Cut(string(site), "\nnav:\n")
-	pages := []string{"README.md"}
+	pages := []string{"README.md", "CHANGELOG.md"}
 	for _, name := range page.FindAllString(navigation, -1) {
-		if !strings.HasPrefix(name, "project/") { // pages in the repository root, which have no examples
+		if !strings.HasPrefix(name, "project/") { // pages in the repository root
 			pages = append(pages, filepath.Join("docs", name))
 		}
 	}

@@ -23,6 +23,7 @@ var (
 	codeComment = regexp.MustCompile(`(?m)^\s*//.*`)
 	fencedBlock = regexp.MustCompile("(?s)```.*?```")
 	headingLine = regexp.MustCompile(`(?m)^#+ (.+)`)
+	htmlAnchor  = regexp.MustCompile(`<a id="([^"]+)"`)
 	punctuation = regexp.MustCompile(`[^\w -]`)
 )
 
@@ -64,7 +65,7 @@ func TestEachPrintedLinkIsRecorded(t *testing.T) {
 	}
 }
 
-// listAnchors returns the anchors that GitHub gives to the headings of a page.
+// listAnchors returns the anchors that GitHub gives to the headings of a page, and those that the page sets in HTML.
 func listAnchors(markdown string) []string {
 	prose := fencedBlock.ReplaceAllString(markdown, "")
 
@@ -72,6 +73,10 @@ func listAnchors(markdown string) []string {
 	for _, heading := range headingLine.FindAllStringSubmatch(prose, -1) {
 		words := punctuation.ReplaceAllString(strings.ToLower(heading[1]), "")
 		anchors = append(anchors, strings.ReplaceAll(words, " ", "-"))
+	}
+
+	for _, element := range htmlAnchor.FindAllStringSubmatch(prose, -1) {
+		anchors = append(anchors, element[1])
 	}
 	return anchors
 }

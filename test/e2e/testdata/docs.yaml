@@ -147,8 +147,6 @@ pages:
   after: kubectl delete cronjob mesh-proxy -n default
 
 - files: docs/guides/findings/openreports.md
-
-- files: docs/guides/findings/policy-reporter.md
   replace:
     kubectl get reports: eventually kubectl get reports
 
@@ -192,7 +190,13 @@ pages:
     "2027-03-31": 30d
     --id=CVE-2024-3094: --id=CVE-2023-23914
     kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
-  after: output_contains suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
+  after: output_contains suppress kubectl __complete candor ""
+
+- files: docs/get-started/message.md
+  replace:
+    --id=CVE-2024-3094: --id=CVE-2023-23914
+    kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
+  after: kubectl delete suppressions -n team-a --all
 
 - files: docs/get-started/preview.md
   replace:
@@ -254,8 +258,6 @@ pages:
     kubectl rollout restart $MANAGER; wait_for_rollout
 
 - files: docs/guides/fleet/discovery.md
-
-- files: docs/guides/fleet/git.md
   after: |
     kubectl get fmp -n pipelines -o json | jq -e '[.items[].spec.deletionPolicy] | unique == ["Delete"]'
 
@@ -353,11 +355,9 @@ pages:
     helm install candor charts: kubectl delete $MANAGER --cascade=foreground
     make deploy: uninstall_chart
     create configmap candor-trusted-ca: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
+    reason=WebhooksNotServed: |
+      kubectl rollout status $MANAGER --timeout=3m # the page has added a second replica
+      output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
+      output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
   replace:
     helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed
-  after: |
-    kubectl rollout status $MANAGER --timeout=3m # the page ends with two replicas
-    output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
-    output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
-
-- files: docs/operations/webhooks.md
