@@ -8,6 +8,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"regexp"
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -185,13 +186,22 @@ func parseConstants(path string) ([]constant, error) {
 	return all, nil
 }
 
+var (
+	// laterClause matches the start of each further clause that depends on "means that".
+	laterClause = regexp.MustCompile(`(,| and| but| or) that `)
+	// leadingField matches a field's path at the start of a text. A capital letter would misspell that path.
+	leadingField = regexp.MustCompile(`^\w+(\.\w+)+`)
+)
+
 // removeSubject converts a constant's comment to text that stands alone: "X means that A or that B." becomes "A or B."
 func removeSubject(comment string) string {
 	_, text, _ := strings.Cut(comment, " ")
 	if clauses, ok := strings.CutPrefix(text, "means that "); ok {
 		first, _, _ := strings.Cut(clauses, ". ")
-		text = strings.ReplaceAll(first, " or that ", " or ") + clauses[len(first):]
+		text = laterClause.ReplaceAllString(first, "$1 ") + clauses[len(first):]
 	}
+
 	text = strings.TrimPrefix(text, "is ")
+	text = leadingField.ReplaceAllStringFunc(text, inlineCode)
 	return strings.ToUpper(text[:1]) + text[1:]
 }
