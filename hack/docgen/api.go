@@ -21,7 +21,7 @@ import (
 const apiIntroduction = "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
 	"covers the fields of standard Kubernetes types. In a field path, `[]` denotes the items of a list. " +
 	"A type that occurs in several places is described under [Shared types](#shared-types).\n\n" +
-	"Candor stores the fields marked **Bookkeeping** for its own use. Do not edit them or use them in scripts.\n"
+	"This page omits the fields that `kubectl explain` describes as internal to Candor. Do not edit them or use them in scripts.\n"
 
 // customResource pairs a CRD, which has the descriptions and the validation, with its Go type, which shows the fields that share a type.
 type customResource struct {
@@ -37,9 +37,6 @@ func apiPage() (string, error) {
 	}
 
 	reference := newTypeReference(resources)
-	if err := markBookkeeping(reference.tables, bookkeepingFields); err != nil {
-		return "", err
-	}
 
 	body := apiIntroduction
 	for _, r := range resources {
@@ -108,6 +105,12 @@ type schema map[string]any
 func (s schema) text(key string) string { value, _ := s[key].(string); return value }
 
 func (s schema) object(key string) schema { value, _ := s[key].(map[string]any); return value }
+
+// isInternal reports whether Candor stores a property, with the fields below it, only for its own use. Such a field's comment has the
+// sentence "This field is internal to Candor." or "The format is internal to Candor.", which kubectl explain also shows.
+func (s schema) isInternal() bool {
+	return strings.Contains(singleLine(s.text("description")), " is internal to Candor.")
+}
 
 // validationRules returns a description of each constraint on a property. Descriptions of schema constraints start with prefix.
 func (s schema) validationRules(prefix string) []string {

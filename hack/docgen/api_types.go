@@ -79,6 +79,10 @@ func (r *typeReference) listFields(t reflect.Type, s schema, prefix string) tabl
 // describeField returns the row for a property of parent, and those of the fields below it. inner is nil unless it has such fields.
 func (r *typeReference) describeField(name string, inner reflect.Type, parent schema, prefix string) table {
 	property := parent.object("properties").object(name)
+	if property.isInternal() {
+		return nil
+	}
+
 	rules := property.validationRules("")
 	if required, _ := parent["required"].([]any); slices.Contains(required, any(name)) {
 		rules = append([]string{"required"}, rules...)

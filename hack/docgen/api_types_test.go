@@ -28,7 +28,20 @@ func TestTheAPIReferenceDescribesASharedTypeOnce(t *testing.T) {
 	}
 }
 
-func TestTheAPIReferenceHasEveryFieldOfTheCRDs(t *testing.T) {
+func TestTheAPIReferenceOmitsInternalFields(t *testing.T) {
+	g := NewWithT(t)
+	t.Chdir("../..")
+
+	page, err := apiPage()
+	g.Expect(err).NotTo(HaveOccurred())
+
+	for row := range strings.Lines(page) {
+		g.Expect(row).NotTo(ContainSubstring(" is internal"), `end the sentence with "is internal to Candor."`)
+		g.Expect(row).NotTo(HavePrefix("| `spec.tracking."), "the fields below an internal field are internal too")
+	}
+}
+
+func TestTheAPIReferenceHasEveryPublicFieldOfTheCRDs(t *testing.T) {
 	g := NewWithT(t)
 	t.Chdir("../..")
 
@@ -42,6 +55,10 @@ func TestTheAPIReferenceHasEveryFieldOfTheCRDs(t *testing.T) {
 	visit = func(s schema) {
 		for name := range s.object("properties") {
 			field := s.object("properties").object(name)
+			if field.isInternal() {
+				continue
+			}
+
 			_, description, _ := strings.Cut(singleLine(field.text("description")), " ")
 			g.Expect(strings.Contains(page, strings.ReplaceAll(description, "|", `\|`))).To(BeTrue(), name)
 

@@ -68,7 +68,7 @@ type DeprecatedFindingStatus struct {
 	// +optional
 	ShownSeverity Severity `json:"shownSeverity,omitempty"`
 
-	// notified is deprecated. Candor moves the value to notifiedStates.
+	// notified is deprecated. Candor moves the value to notifiedStates. This field is internal to Candor.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16

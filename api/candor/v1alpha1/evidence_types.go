@@ -181,13 +181,15 @@ type Evidence struct {
 	Digest string `json:"digest"`
 
 	// canonicalDigest is the digest of the entries in their canonical spelling. It lets the fingerprint stay the same when a scanner
-	// changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest.
+	// changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest. This field is
+	// internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CanonicalDigest string `json:"canonicalDigest,omitempty"`
 
 	// versionlessDigest is the digest of the entries without their installed versions. It lets the fingerprint stay the same when a new
-	// version of a package has the same vulnerabilities. This field is unset if no entry has an installed version.
+	// version of a package has the same vulnerabilities. This field is unset if no entry has an installed version. This field is internal
+	// to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	VersionlessDigest string `json:"versionlessDigest,omitempty"`

@@ -148,7 +148,7 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:MaxItems=32
 	Attempts []ExplanationAttempt `json:"attempts,omitempty"`
 
-	// lastRetry is the most recently processed value of the candor.dev/retry annotation.
+	// lastRetry is the most recently processed value of the candor.dev/retry annotation. This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	LastRetry string `json:"lastRetry,omitempty"`

@@ -93,19 +93,21 @@ type FindingSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	ObservedReason string `json:"observedReason,omitempty"`
 
-	// missingReport is set if the Finding is waiting for a deleted report while other tools still report on the workload.
+	// missingReport is set if the Finding is waiting for a deleted report while other tools still report on the workload. This field is
+	// internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Missing report",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	MissingReport ReportReference `json:"missingReport,omitzero"`
 
 	// replacedDigest is the digest of the image whose replacement resolved the Finding. If a pod runs that image again, the Finding recurs.
+	// This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Replaced digest",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=160
 	ReplacedDigest string `json:"replacedDigest,omitempty"`
 
 	// earlierDigests lists the images other than evidence.artifact that had selected entries, newest first. While a pod runs one of them
-	// without a report, the Finding is not resolved.
+	// without a report, the Finding is not resolved. This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Earlier digests",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	// +listType=atomic
@@ -114,7 +116,7 @@ type FindingSpec struct {
 	EarlierDigests []string `json:"earlierDigests,omitempty"`
 
 	// replacedRevisions lists the ReplicaSets or ReplicationControllers that had no replicas when the Finding was resolved, newest first. If
-	// one of them runs again without a report, the Finding becomes stale.
+	// one of them runs again without a report, the Finding becomes stale. This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Replaced revisions",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	// +listType=atomic
@@ -122,7 +124,7 @@ type FindingSpec struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	ReplacedRevisions []string `json:"replacedRevisions,omitempty"`
 
-	// wasResolved is true if the Finding is stale because the reports no longer prove its resolution.
+	// wasResolved is true if the Finding is stale because the reports no longer prove its resolution. This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Was resolved",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	WasResolved bool `json:"wasResolved,omitempty"`
@@ -158,7 +160,7 @@ type FindingSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Selection string `json:"selection,omitempty"`
 
-	// tracking is Candor's own bookkeeping.
+	// tracking holds the facts that Candor needs to interpret later reports. This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Tracking",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	Tracking Tracking `json:"tracking,omitzero"`
@@ -384,14 +386,15 @@ type FindingExplanation struct {
 	Name string `json:"name,omitempty"`
 
 	// inputsHash is a hash of the fingerprint, the sharing mode and the model settings. When this hash changes, Candor checks whether the
-	// Finding needs another Explanation.
+	// Finding needs another Explanation. This field is internal to Candor.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
 
 	// newsHash is like inputsHash, but covers only the image's name, its end of life and spec.evidence.urgent instead of the fingerprint.
-	// While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities.
+	// While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities. This field is internal
+	// to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	NewsHash string `json:"newsHash,omitempty"`
@@ -451,7 +454,7 @@ type FindingStatus struct {
 	VerificationOutcome Outcome `json:"verificationOutcome,omitempty"`
 
 	// previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is set only while
-	// verificationOutcome is OutOfPolicy, or while a resolved Finding is Stale.
+	// verificationOutcome is OutOfPolicy, or while a resolved Finding is Stale. This field is internal to Candor.
 	// +optional
 	PreviousOutcome Outcome `json:"previousOutcome,omitempty"`
 
@@ -533,12 +536,13 @@ type FindingStatus struct {
 	Retention *Retention `json:"retention,omitempty"`
 
 	// previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
-	// assumes that the sink was last notified about this state.
+	// assumes that the sink was last notified about this state. This field is internal to Candor.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
 	// notifiedStates records the Finding state that was last delivered to each sink, either in a notification or in a summary. The keys
-	// have the form POLICY/SINK, or are hashes for a ClusterSignalPolicy. An empty value means that no delivery has been confirmed.
+	// have the form POLICY/SINK, or are hashes for a ClusterSignalPolicy. An empty value means that no delivery has been confirmed. This
+	// field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`

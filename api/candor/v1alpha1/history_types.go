@@ -139,7 +139,7 @@ type EntryDates struct {
 	ExploitedDate string `json:"exploitedDate,omitempty"`
 
 	// earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
-	// format is internal.
+	// format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	EarlierStates string `json:"earlierStates,omitempty"`
@@ -221,7 +221,7 @@ type SeverityHistory struct {
 // History records when each of a Finding's entries appeared, changed and was fixed. An entry that affects several packages counts once. The
 // history is limited to 192 KiB, which holds more than 5,000 CVEs.
 type History struct {
-	// digest is a hash of the open entries and their state.
+	// digest is a hash of the open entries and their state. This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
@@ -234,15 +234,17 @@ type History struct {
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// reopenedAsNew is true if all entries were closed, and none of them was among the entries that opened the Finding again.
+	// reopenedAsNew is true if all entries were closed, and none of them was among the entries that opened the Finding again. This field is
+	// internal to Candor.
 	// +optional
 	ReopenedAsNew bool `json:"reopenedAsNew,omitempty"`
 
-	// exploitedStartTime is the earliest time from which the deadline of an entry in evidence.exploited is calculated.
+	// exploitedStartTime is the earliest time from which the deadline of an entry in evidence.exploited is calculated. This field is
+	// internal to Candor.
 	// +optional
 	ExploitedStartTime metav1.Time `json:"exploitedStartTime,omitzero"`
 
-	// bySeverity summarizes the open and closed fields, most severe first.
+	// bySeverity summarizes the open and closed fields, most severe first. This field is internal to Candor.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4

@@ -709,6 +709,7 @@ type ImageUpdateStatus struct {
 	Readiness *Readiness `json:"readiness,omitempty"`
 
 	// notifiedDigests records the proposal that was last delivered to each sink. The keys are those of a Finding's status.notifiedStates.
+	// This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	NotifiedDigests map[string]string `json:"notifiedDigests,omitempty"`

@@ -376,12 +376,12 @@ type SinkStatus struct {
 	Announcements []Announcement `json:"announcements,omitempty"`
 
 	// budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
-	// this sink.
+	// this sink. This field is internal to Candor.
 	// +optional
 	BudgetExhaustedTime metav1.Time `json:"budgetExhaustedTime,omitzero"`
 
 	// suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
-	// announced.
+	// announced. This field is internal to Candor.
 	// +optional
 	SuppressedEventsStartTime metav1.Time `json:"suppressedEventsStartTime,omitzero"`
 

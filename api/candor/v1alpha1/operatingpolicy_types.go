@@ -325,7 +325,7 @@ type OperatingPolicyStatus struct {
 	// +optional
 	Budget *BudgetStatus `json:"budget,omitempty"`
 
-	// pullRequestAttempts lists the attempts that count against the pull request budgets.
+	// pullRequestAttempts lists the attempts that count against the pull request budgets. This field is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Pull request attempts",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	// +listType=atomic

@@ -336,7 +336,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:MaxItems=5
 	Sample []OwnedKeys `json:"sample,omitempty"`
 
-	// handledFetchNow is the last value of the fetch-now annotation that triggered a fetch.
+	// handledFetchNow is the last value of the fetch-now annotation that triggered a fetch. This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	HandledFetchNow string `json:"handledFetchNow,omitempty"`

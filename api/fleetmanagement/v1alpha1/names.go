@@ -19,7 +19,8 @@ const (
 	AnnotationImportMode = "fleetmanagement.grafana.com/import-mode"
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
-	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts.
+	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts. To manage a different pipeline,
+	// change both this annotation and spec.name. Candor then deletes the previous pipeline only if Candor had created it.
 	AnnotationPipelineID = "fleetmanagement.grafana.com/fleet-pipeline-id"
 	// AnnotationNameScope overrides --pipeline-name-scope for one Pipeline. Valid values are NameScopeNamespace and NameScopeNone.
 	AnnotationNameScope = "fleetmanagement.grafana.com/name-scope"

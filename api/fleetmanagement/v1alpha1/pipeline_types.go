@@ -64,8 +64,8 @@ const (
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
 	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
-	// Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The value
-	// "Kubernetes" is accepted but ignored.
+	// Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The source
+	// stays while the drift policy keeps another difference. The value "Kubernetes" is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
@@ -80,7 +80,8 @@ type PipelineSource struct {
 // +kubebuilder:validation:XValidation:rule="(has(self.configType) && self.configType == 'OpenTelemetryCollector') || !self.contents.substring(0, size(self.contents) < 4096 ? size(self.contents) : 4096).matches('^(\\\\s|#[^\\\\n]*\\\\n)*(receivers|processors|exporters|connectors|extensions|service)\\\\s*:')",message="contents must not be YAML if configType is Alloy: set configType to OpenTelemetryCollector"
 type PipelineSpec struct {
 	// name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
-	// renames the existing pipeline. Defaults to metadata.name.
+	// renames the existing pipeline. Defaults to metadata.name. If you delete a Pipeline, another Pipeline with the same name receives its
+	// pipeline and overwrites any drift, unless that Pipeline is a preview or a TenantPolicy forbids the matchers.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Name",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -225,7 +226,8 @@ type PipelineCollectors struct {
 	Applied *int32 `json:"applied,omitempty"`
 
 	// applying is the number of matched collectors that have not confirmed their current configuration yet. A collector's report
-	// counts from 2 minutes after a change.
+	// counts from 2 minutes after a change. The change can be to the pipeline or to an attribute in its matchers. Collectors that report
+	// only a failed poll are included.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Applying *int32 `json:"applying,omitempty"`
@@ -261,13 +263,16 @@ type PipelineCollectors struct {
 	Lost int32 `json:"lost,omitempty"`
 
 	// errors lists up to three errors that Candor attributes to this pipeline, most frequent first. An error remains after a failed poll
-	// and after its collector stops.
+	// and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
+	// a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
+	// another collector also removes the error.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
 	Errors []PipelineError `json:"errors,omitempty"`
 
-	// unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first.
+	// unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
+	// remains after a failed poll, but not after Fleet Management marks its collector as inactive.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -328,7 +333,8 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	RefusedName string `json:"refusedName,omitempty"`
 
-	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a read-only copy, it is the hash of the original.
+	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a read-only copy, it is the hash of the original. This
+	// field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SyncedHash string `json:"syncedHash,omitempty"`
@@ -339,7 +345,8 @@ type PipelineStatus struct {
 
 	// adoptionBlockedGeneration is set if the spec has not changed since Candor was upgraded from a version in which IfUnmanaged did not
 	// overwrite pipelines. While this field equals metadata.generation, Candor adopts only an identical pipeline. The exception is a
-	// pipeline that another client deleted and recreated, which the Correct drift policy still overwrites.
+	// pipeline that another client deleted and recreated, which the Correct drift policy still overwrites. This field is internal to
+	// Candor.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	AdoptionBlockedGeneration int64 `json:"adoptionBlockedGeneration,omitempty"`

@@ -61,6 +61,9 @@ type TenantPolicySpec struct {
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
 	// selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
+	// Without a selector, the subjects cannot create read-only copies, or use the fleet-pipeline-id annotation or adoptionPolicy
+	// IfUnmanaged. They also cannot combine RemoteAttributePolicies or ExternalAttributeSyncs with collectorMatchers, or sync an attribute
+	// that has a valuePattern.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
