@@ -90,7 +90,11 @@ func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated list of IDs of clusters that no longer exist. Pipelines owned by these clusters are treated as unmanaged, so this cluster can adopt them.")
 	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete a pipeline from Fleet Management if this cluster owns it and its Pipeline resource no longer exists.")
 	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size in bytes of a Pipeline's spec.contents, from 1 to 1048576.")
-	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "Mode for validating new and updated Pipelines against the Fleet Management API: off, warn (return errors as warnings) or enforce (reject invalid Pipelines). If Fleet Management does not respond within 2s, the Pipeline is accepted with a warning.")
+	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff,
+		"Mode for validating new and updated Pipelines against the Fleet Management API: "+
+			"off, warn (return errors as warnings) or enforce (reject invalid Pipelines). "+
+			"If Fleet Management does not respond within 2s, the Pipeline is accepted with a warning. "+
+			"Slow responses can make other admission requests time out. Each replica has its own rate limit.")
 	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which Candor lists all collectors in Fleet Management. The minimum is 1s.")
 	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum number of characters in a remote attribute value, from 1 to 1024.")
 	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match the policy's spec.namespaceSelector.")

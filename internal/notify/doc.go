@@ -25,6 +25,8 @@
 //   - The 7 days of tolerance for unsteady scans are part of a sink's view, so no entry can leave and return unseen.
 //   - Trivy Operator rescans each workload when its report expires, so one CVE arrives over a day. No wait could merge those messages
 //     without delaying the first, which is why a chat sink compares all of its Findings.
+//   - A chat sink needs NewEntries for a new ID, unless Created, Recurred or SuppressionEnded covers its whole Finding. An escalation needs
+//     NewEntries or Escalated, and an all-clear needs Resolved or EntriesFixed.
 //   - An all-clear is checked against all Findings and reports, not against the sink's view, because a filter makes nothing absent.
 //   - A chat sink's status lists its recent announcements, because a deleted namespace takes its Findings with it.
 //   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches the

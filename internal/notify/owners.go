@@ -99,7 +99,8 @@ func (r *recipient) isNewOnlyToOwner(f *candorv1alpha1.Finding) bool {
 	return isOlderThanSummary || r.isReassigned(f)
 }
 
-// asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload.
+// asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload. A chat or
+// email sink receives only the IDs that none of its other Findings has.
 func (e pendingEvent) asReassigned() pendingEvent {
 	previous, changed := ownerChange(e.source)
 	e.Reassigned, e.PreviousOwner, e.entriesSince = true, previous, time.Time{}

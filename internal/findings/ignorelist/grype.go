@@ -63,7 +63,8 @@ func parseGrypeRule(_ string, node yaml.Node, rule *Rule) error {
 	return nil
 }
 
-// compareFixStates marks the rules with a fix-state that cover less than untilFixAvailable does, even with the other rules of the file.
+// compareFixStates marks the rules with a fix-state that cover less than untilFixAvailable does, even with the other rules of the file. A
+// rule without a vulnerability or package is imported only if the file has rules for both not-fixed and wont-fix.
 func compareFixStates(rules []Rule) {
 	key := func(r Rule, state string) string { return fmt.Sprintf("%q %q %s", r.ID, r.Packages, state) }
 	isCovered := map[string]bool{}
