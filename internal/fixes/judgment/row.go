@@ -173,7 +173,8 @@ func (r *Row) IsGraverThan(other *Row) bool { return r.rank < other.rank }
 // IsGain reports whether a current scan shows that the version is better, or a trade-off.
 func (r *Row) IsGain() bool { return r.IsScanned && r.Candidate.Verdict.IsGain() }
 
-// IsObsolete reports whether the image has lost its Findings, so that Candor no longer scans its candidates.
+// IsObsolete reports whether the image has lost its Findings, so that Candor no longer scans its candidates. The objection from its last
+// scan stays. A user can end it early by deleting the ImageUpdate.
 func (r *Row) IsObsolete() bool { return len(r.Update.Spec.Containers) == 0 }
 
 // HasResult reports whether Candor has scanned what the pull request sets, or has found that no scan applies to it.

@@ -18,7 +18,8 @@ import (
 )
 
 // CertificateName is the name in the certificate that RHACS issues for Central, and CertificateCA is the common name of its issuer. Central's
-// default Route serves that certificate, which lacks the Route's host.
+// default Route serves that certificate, which lacks the Route's host. No other name may replace the host, because the same CA also
+// issues the certificate of each cluster's Sensor.
 const (
 	CertificateName = "central.stackrox"
 	CertificateCA   = "StackRox Certificate Authority"
