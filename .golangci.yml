@@ -43,8 +43,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/inspect/health, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
         findings-below-fixes:
           files: ["${base-path}/internal/findings/**"]
@@ -54,12 +53,12 @@ linters:
           files: ["${base-path}/internal/{findings,fixes}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
-        notify-below-triage:
+        notify-below-inspect:
           files: ["${base-path}/internal/{findings,fixes,notify}/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/inspect, desc: lower layers must not import higher layers}
         triage-below-health:
-          files: ["${base-path}/internal/{findings,fixes,notify,fleet,inspect/triage}/**"]
+          files: ["${base-path}/internal/inspect/triage/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/inspect/health, desc: lower layers must not import higher layers}
         domains-below-migrate:
@@ -93,7 +92,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: the domains are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/inspect, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
@@ -135,7 +134,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: the API groups are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/inspect/triage, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/inspect, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/controller/candor, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/webhook/candor, desc: the API groups are independent of each other}
