@@ -56,7 +56,7 @@ func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {
 
 // canDeferScan reports whether the verdicts can stay although the entries have changed. No pull request may depend on them.
 func canDeferScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
-	if u.Status.PullRequest.IsOpen() || isRecheckRequested(u) {
+	if u.Status.PullRequest.IsOpen() || IsRecheckRequested(u) {
 		return false
 	}
 	return hasSameFixes(u) && now.Sub(u.Status.Scan.StartTime.Time) < maxDeferral
@@ -96,7 +96,8 @@ func ExpireVerdict(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, n
 	}
 }
 
-func isRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {
+// IsRecheckRequested reports whether a pull request waits for a scan that confirms u's proposal.
+func IsRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {
 	pr := u.Status.PullRequest
 	return pr != nil && pr.Wait != nil && pr.Wait.Reason == candorv1alpha1.WaitScan
 }

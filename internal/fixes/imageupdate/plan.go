@@ -31,7 +31,7 @@ func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdat
 	switch {
 	case IsScanCurrent(u):
 		return planWithout(u, func(c candorv1alpha1.Candidate) bool {
-			return isRecheckRequested(u) && ageOf(u, c, now) >= ProofLifetime
+			return IsRecheckRequested(u) && ageOf(u, c, now) >= ProofLifetime
 		})
 	case canDeferScan(u, now):
 		// A new verdict could not be compared with the deferred ones.

@@ -44,15 +44,6 @@ func TestAnExploitIsNewForAWeekEvenBesideAMoreSevereOne(t *testing.T) {
 	g.Expect(AwaitsFixForNewExploit(u, added)).To(BeTrue(), "the proposal leaves another exploit of the same day")
 }
 
-func TestANewExploitIsScannedBeforeAnOldOne(t *testing.T) {
-	b := newBacklog(0)
-	b.add(0, "CRITICAL", true)
-	u := b.add(0, "LOW", true)
-	u.Spec.Urgency.ExploitedDate = b.now.Format(time.DateOnly)
-
-	NewWithT(t).Expect(b.queue.Admit(u, nil, b.now)).To(BeTrue())
-}
-
 func TestAProposalCoversANewExploitOnlyIfItsScanDoes(t *testing.T) {
 	for status, isCovered := range map[string]bool{
 		"": false,

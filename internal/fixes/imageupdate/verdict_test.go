@@ -122,12 +122,13 @@ func TestAnEndOfLifeSystemProvesNothing(t *testing.T) {
 	}
 }
 
-func TestAFailedScanHasALikelyCause(t *testing.T) {
-	for cause, baseline := range map[string]Baseline{"could not pull": newBaseline("alpine"), "excludes namespace ops, does not scan Jobs": {}} {
+func TestAFailedScanNamesTheImageThatHasNoReport(t *testing.T) {
+	for reason, baseline := range map[candorv1alpha1.VerdictReason]Baseline{
+		candorv1alpha1.UnknownScanFailed:        newBaseline("alpine"),
+		candorv1alpha1.UnknownRunningScanFailed: {},
+	} {
 		c := baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, nil)
-		NewWithT(t).Expect(HasFailedScan(c)).To(BeTrue())
-		u := &candorv1alpha1.ImageUpdate{Status: candorv1alpha1.ImageUpdateStatus{Candidates: []candorv1alpha1.Candidate{c}}}
-		NewWithT(t).Expect(ExplainFailedScan(u, "ops")).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
+		NewWithT(t).Expect(c).To(And(Satisfy(HasFailedScan), HaveField("Reason", reason)))
 	}
 }
 

@@ -25,6 +25,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/test/support/builder"
 	"github.com/candor-dev/candor/test/support/suite"
 )
@@ -72,10 +73,10 @@ func (t team) finish(ctx context.Context, image candorv1alpha1.Artifact, tag str
 
 // storeEarlierScan turns a finished scan into the running scan that earlier versions stored, with all images in one Job.
 func (t team) storeEarlierScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) {
-	job := imageupdate.NewJob(u, imageupdate.JobName("0", "current"), corev1.PodTemplateSpec{})
+	job := scan.NewJob(u, &imageupdate.Settings{}, scan.JobName("0", "current"), corev1.PodTemplateSpec{})
 	job.Name = "candor-scan-00112233aabbccdd"
 	for _, c := range u.Status.Candidates {
-		other := imageupdate.NewJob(u, imageupdate.JobName("0", imageupdate.ContainerFor(c)), corev1.PodTemplateSpec{})
+		other := scan.NewJob(u, &imageupdate.Settings{}, scan.JobName("0", imageupdate.ContainerFor(c)), corev1.PodTemplateSpec{})
 		job.Spec.Template.Spec.Containers = append(job.Spec.Template.Spec.Containers, other.Spec.Template.Spec.Containers...)
 	}
 	cluster.Create(ctx, job)

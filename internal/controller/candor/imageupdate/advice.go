@@ -105,7 +105,7 @@ func (r *Reconciler) adviseRestart(ctx context.Context, u *candorv1alpha1.ImageU
 	if offer := u.Status.Offer(); offer == nil || offer.Tag != u.Spec.Image.Tag {
 		return nil, nil
 	}
-	if isPinned, err := r.isPinned(ctx, u); isPinned || err != nil {
+	if isPinned, err := r.workloads.isPinned(ctx, u); isPinned || err != nil {
 		return nil, err
 	}
 	return imageupdate.AdviseRestart(), nil

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 )
 
 // recordSighting stores when each candidate was first seen. earlier holds the candidates from before the search.
@@ -39,12 +40,12 @@ func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
 	if i < 0 || imageupdate.IsScanRunning(u) {
 		return nil
 	}
-	if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
+	if _, isDelayed := r.inspector.findObstacle(u, p.settings); isDelayed {
 		p.recheck = blockedRecheck
 		return nil
 	}
-	if err := r.inspectImages(ctx, u, p.settings, []int{i}, containersFor(u, []int{i})); err != nil {
-		result, err := r.describeObstacle(u, p.settings, err)
+	if err := r.inspector.inspect(ctx, u, p.settings, []int{i}, scan.ContainersFor(u, []int{i})); err != nil {
+		result, err := r.inspector.recordObstacle(u, p.settings, err)
 		p.recheck = result.PollAfter
 		return err
 	}
@@ -75,13 +76,13 @@ func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
 		if isUnscanned := later.Verdict == "" || later.Verdict == candorv1alpha1.VerdictSkipped; !isUnscanned {
 			return nil
 		}
-		if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
+		if _, isDelayed := r.inspector.findObstacle(u, p.settings); isDelayed {
 			return nil
 		}
 
 		due := []int{slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == later.Tag })}
-		if err := r.inspectImages(ctx, u, p.settings, due, containersFor(u, due)); err != nil {
-			_, err = r.describeObstacle(u, p.settings, err)
+		if err := r.inspector.inspect(ctx, u, p.settings, due, scan.ContainersFor(u, due)); err != nil {
+			_, err = r.inspector.recordObstacle(u, p.settings, err)
 			return err
 		}
 	}

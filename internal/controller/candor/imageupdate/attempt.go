@@ -6,6 +6,9 @@ package imageupdate
 import (
 	"context"
 
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -13,8 +16,11 @@ import (
 
 // renderAttempt keeps status.rendering during one search for a chart.
 type renderAttempt struct {
-	*Reconciler
-	u *candorv1alpha1.ImageUpdate
+	client  client.Client
+	clock   clock.PassiveClock
+	process string
+	u       *candorv1alpha1.ImageUpdate
+
 	// mustWait is true if an interrupted attempt has prevented a rendering.
 	mustWait bool
 	// isGitUnread is true if the search went without the files in Git.
@@ -25,13 +31,13 @@ type renderAttempt struct {
 
 // begin stores the time of the next attempt, in case the rendering exhausts the container's memory.
 func (a *renderAttempt) begin(ctx context.Context) error {
-	next, err := imageupdate.NextAttempt(a.u.Status.Rendering, a.u, a.Process, a.Clock.Now())
+	next, err := imageupdate.NextAttempt(a.u.Status.Rendering, a.u, a.process, a.clock.Now())
 	if err != nil {
 		a.mustWait = true
 		return err
 	}
 	if next != a.u.Status.Rendering {
-		a.storeErr = lifecycle.StoreIntent(ctx, a.Client, a.u, func(u *candorv1alpha1.ImageUpdate) { u.Status.Rendering = next })
+		a.storeErr = lifecycle.StoreIntent(ctx, a.client, a.u, func(u *candorv1alpha1.ImageUpdate) { u.Status.Rendering = next })
 	}
 	return a.storeErr
 }

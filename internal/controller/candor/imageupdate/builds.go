@@ -54,7 +54,7 @@ func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []ca
 	}
 	u.Status.Candidates = found.Candidates
 	u.Status.RegistryCheck.BuildsMessage = found.Message
-	awaitsScan := slices.ContainsFunc(found.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
+	awaitsScan := slices.ContainsFunc(found.Candidates, lacksVerdict)
 	if !awaitsScan || isRequested {
 		return nil
 	}
@@ -84,7 +84,7 @@ func (r *Reconciler) hasRecentScan(ctx context.Context, u *candorv1alpha1.ImageU
 func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageupdate.BuildSearch) (found imageupdate.Builds, err error) {
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
-	err = r.withRepository(ctx, p.u, search.Image, p.settings, func(repository *registry.Repository) (err error) {
+	err = r.registries.withRepository(ctx, p.u, search.Image, p.settings, func(repository *registry.Repository) (err error) {
 		isVisible := false
 		search.Resolve = func(tag string) (string, error) {
 			digest, err := repository.Resolve(ctx, tag)
@@ -107,18 +107,4 @@ func choosesBuild(owner *imageupdate.Owner, image candorv1alpha1.Artifact) bool 
 		return false
 	}
 	return owner.IsOLM || image.Tag == ""
-}
-
-// describeBuilds returns what the search for a newer build has found, unless the advice has it. The result starts with a space.
-func describeBuilds(u *candorv1alpha1.ImageUpdate) string {
-	var text string
-	if check := u.Status.RegistryCheck; check != nil && check.BuildsMessage != "" {
-		text = " " + check.BuildsMessage
-	}
-	for _, c := range u.Status.Candidates {
-		if isCompared := c.Removed != nil; c.AdviceOnly && !isCompared && c.Message != "" {
-			text += " " + c.Message
-		}
-	}
-	return text
 }

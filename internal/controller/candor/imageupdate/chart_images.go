@@ -30,10 +30,11 @@ func (e incomparable) Error() string { return e.phrase }
 
 // imageResolver finds the digests of the images that the versions of one chart set. It requests each tag once.
 type imageResolver struct {
-	*Reconciler
-	u        *candorv1alpha1.ImageUpdate
-	settings *imageupdate.Settings
-	digests  map[candorv1alpha1.Artifact]string
+	*Sources
+	registries registries
+	u          *candorv1alpha1.ImageUpdate
+	settings   *imageupdate.Settings
+	digests    map[candorv1alpha1.Artifact]string
 }
 
 // resolveVersions returns u's new candidates. A version that still sets the same images keeps its verdict. If an image cannot be found,
@@ -44,7 +45,7 @@ func (r *Reconciler) resolveVersions(
 	if err := r.declineUnrendered(ctx, u.Namespace, found); err != nil {
 		return nil, err
 	}
-	resolver := imageResolver{r, u, settings, map[candorv1alpha1.Artifact]string{}}
+	resolver := imageResolver{&r.Sources, r.registries, u, settings, map[candorv1alpha1.Artifact]string{}}
 	var candidates []candorv1alpha1.Candidate
 	for i := range found.Candidates {
 		version := &found.Candidates[i]
@@ -102,7 +103,7 @@ func (r *Reconciler) declineUnrendered(ctx context.Context, namespace string, fo
 	if found.Omitted == "" || !slices.ContainsFunc(found.Candidates, needsScan) {
 		return nil
 	}
-	missing, err := r.findUnrendered(ctx, namespace, found.Containers)
+	missing, err := r.workloads.findUnrendered(ctx, namespace, found.Containers)
 	if missing == nil {
 		return err
 	}
@@ -114,36 +115,6 @@ func (r *Reconciler) declineUnrendered(ctx context.Context, namespace string, fo
 		}
 	}
 	return nil
-}
-
-// findUnrendered returns a container that a rendered workload has only in the cluster, or nil. It skips Pods, to which webhooks add
-// containers, and Jobs, which can be from earlier versions.
-func (r *Reconciler) findUnrendered(ctx context.Context, namespace string, rendered []chartupdate.Container) (*chartupdate.Container, error) {
-	names := map[reader.Ref][]string{}
-	var workloads []reader.Ref
-	for _, c := range rendered {
-		_, hasTemplate := findings.WorkloadKinds[c.Kind]
-		if !hasTemplate || c.Kind == reader.PodKind || c.Kind == jobKind || c.Namespace != namespace {
-			continue
-		}
-		ref := reader.Ref{Kind: c.Kind, Name: c.Workload}
-		if names[ref] == nil {
-			workloads = append(workloads, ref)
-		}
-		names[ref] = append(names[ref], c.Name)
-	}
-	for _, ref := range workloads {
-		pod, _, err := r.Cluster.ReadPodSpec(ctx, namespace, ref)
-		if err != nil {
-			return nil, err
-		}
-		for _, c := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
-			if !slices.Contains(names[ref], c.Name) {
-				return &chartupdate.Container{Kind: ref.Kind, Workload: ref.Name, Name: c.Name}, nil
-			}
-		}
-	}
-	return nil, nil
 }
 
 // newChartCandidate returns a candidate whose tag and digest are those of the image that replaces the running one, if any.
@@ -238,7 +209,7 @@ func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifac
 		return image, nil
 	}
 	if _, isKnown := r.digests[image]; !isKnown {
-		err := r.withRepository(ctx, r.u, image, r.settings, func(repository *registry.Repository) (err error) {
+		err := r.registries.withRepository(ctx, r.u, image, r.settings, func(repository *registry.Repository) (err error) {
 			r.digests[image], err = repository.Resolve(ctx, image.Tag)
 			return err
 		})
@@ -264,7 +235,7 @@ func (r imageResolver) checkAccess(ctx context.Context, changes []chartupdate.Ch
 			continue
 		}
 		check := func(repository *registry.Repository) error { return repository.CheckAccess(ctx, change.To.Digest) }
-		if err := r.withRepository(ctx, r.u, change.To, r.settings, check); err != nil {
+		if err := r.registries.withRepository(ctx, r.u, change.To, r.settings, check); err != nil {
 			return err
 		}
 	}

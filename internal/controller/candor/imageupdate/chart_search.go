@@ -55,7 +55,7 @@ func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
 		return nil
 	}
 	// A change to another image can be an upgrade of the release.
-	haveEntriesChanged, entriesErr := r.trackEntries(ctx, u)
+	haveEntriesChanged, entriesErr := r.releases.trackEntries(ctx, u)
 	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, u)
 	isDue := haveEntriesChanged || hasReleaseChanged || isSearchDue(u, p.settings, now) || chartupdate.HasGitRecovered(&u.Status)
 	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
@@ -66,7 +66,7 @@ func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
 		return err
 	}
 	storeChartSearch(p, s, chartupdate.Next(&u.Status, s.Outcome), now)
-	_, err = r.trackEntries(ctx, u)
+	_, err = r.releases.trackEntries(ctx, u)
 	return err
 }
 
@@ -95,7 +95,7 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 		s.pinned = last.PinnedRepositories
 	}
 
-	attempt := &renderAttempt{Reconciler: r, u: u}
+	attempt := &renderAttempt{client: r.Client, clock: r.Clock, process: r.Process, u: u}
 	found, err := r.findChart(ctx, u, settings, deployment, attempt)
 	if err := attempt.end(); err != nil {
 		return s, err
@@ -181,7 +181,7 @@ func (r *Reconciler) findChart(
 	}
 	q.Source.KubeVersion = capabilities.KubeVersion
 	q.Source.APIVersions = capabilities.APIVersions
-	others, err := r.listRelease(ctx, u)
+	others, err := r.releases.listOthers(ctx, u)
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +193,7 @@ func (r *Reconciler) findChart(
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
 	q.IsExploited = u.Spec.Urgency.Exploited
-	q.ListRunning = func(ctx context.Context) ([]candorv1alpha1.Artifact, error) { return r.listRunning(ctx, u) }
+	q.ListRunning = func(ctx context.Context) ([]candorv1alpha1.Artifact, error) { return r.running.list(ctx, u) }
 	q.Others = imageupdate.OtherVersions(&u.Status)
 	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
@@ -311,7 +311,7 @@ func (r *Reconciler) needsGit(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		return false, nil
 	}
 	// Without an origin, Candor must render each root in the paths. It does so only for a workload that looks like part of a release.
-	w, err := r.readFirstWorkload(ctx, u)
+	w, err := r.workloads.readFirst(ctx, u)
 	return isSetByChart(u) || slices.ContainsFunc(releaseLabels, func(label string) bool { return w.pod.Labels[label] != "" }), err
 }
 

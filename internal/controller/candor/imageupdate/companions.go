@@ -4,12 +4,7 @@
 package imageupdate
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"slices"
-
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -44,13 +39,13 @@ func (r *Reconciler) addCompanions(ctx context.Context, p *progress, found *sear
 func (r *Reconciler) resolveCompanion(
 	ctx context.Context, p *progress, companion candorv1alpha1.Artifact, candidates []candorv1alpha1.Candidate,
 ) ([]candorv1alpha1.ImageChange, error) {
-	from, isReported, err := r.findReported(ctx, p.u.Namespace, companion)
+	from, isReported, err := r.releases.findReported(ctx, p.u.Namespace, companion)
 	if err != nil {
 		return nil, err
 	}
 	var changes []candorv1alpha1.ImageChange
 	refused := map[int]candorv1alpha1.Candidate{}
-	err = r.withRepository(ctx, p.u, companion, p.settings, func(repository *registry.Repository) (err error) {
+	err = r.registries.withRepository(ctx, p.u, companion, p.settings, func(repository *registry.Repository) (err error) {
 		changes = nil // from an attempt with other credentials
 		clear(refused)
 		if !isReported {
@@ -88,44 +83,4 @@ func (r *Reconciler) resolveCompanion(
 		candidates[i] = c
 	}
 	return changes, err
-}
-
-// findReported returns an image as the scanner has reported it, if it has open Findings in the namespace. Its tag may have moved since.
-func (r *Reconciler) findReported(ctx context.Context, namespace string, image candorv1alpha1.Artifact) (candorv1alpha1.Artifact, bool, error) {
-	var list candorv1alpha1.ImageUpdateList
-	if err := r.Client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return image, false, fmt.Errorf("listing ImageUpdates: %w", err)
-	}
-	var reported []candorv1alpha1.Artifact
-	for i := range list.Items {
-		spec := &list.Items[i].Spec
-		if len(spec.Containers) > 0 && imageupdate.HasSameTag(spec.Image, image) {
-			reported = append(reported, spec.Image)
-		}
-	}
-	if len(reported) == 0 {
-		return image, false, nil
-	}
-	// Nodes can run different images under one tag, and the cache lists in any order.
-	return slices.MinFunc(reported, func(a, b candorv1alpha1.Artifact) int { return cmp.Compare(a.Digest, b.Digest) }), true, nil
-}
-
-// trackCompanions records the Findings about the other images that the candidates replace. A change outdates the verdicts.
-func (r *Reconciler) trackCompanions(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	if imageupdate.IsScanRunning(u) {
-		return nil
-	}
-	others, err := r.listReplaced(ctx, u)
-	if err != nil {
-		return err
-	}
-	slices.SortFunc(others, func(a, b *candorv1alpha1.ImageUpdate) int {
-		return cmp.Compare(imageupdate.Name(a.Spec.Image), imageupdate.Name(b.Spec.Image))
-	})
-	hash := ""
-	for _, other := range others {
-		hash = imageupdate.Hash(hash, imageupdate.Name(other.Spec.Image), cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
-	}
-	u.Status.RegistryCheck.CompanionsHash = hash
-	return nil
 }

@@ -5,8 +5,6 @@ package imageupdate
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -14,15 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/tools/events"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
@@ -33,7 +23,6 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/migrate"
 )
 
@@ -60,19 +49,19 @@ type Reconciler struct {
 	// Process identifies this run of the manager.
 	Process string
 
-	// lifetime ends when the controller stops. It is set before the first reconciliation.
-	lifetime context.Context
-	slots    scanSlots
-	retries  retries
-	results  *sizedcache.Cache[resultKey, scanResult]
-	// images maps namespaces to the []reportedImage in their reports.
-	images *lru.LRUExpireCache
+	workloads  workloadReader
+	releases   releases
+	running    runningImages
+	registries registries
+	inspector  inspector
+	judge      judge
+	scans      *scans
+	workers    workers
+
 	// origins maps originKeys to values for status.origin, and releaseKeys to the ReleaseStates that were recently confirmed.
 	origins *lru.LRUExpireCache
 	// owners maps ownerKeys to the results of FindOwner.
 	owners *lru.LRUExpireCache
-	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
-	obstacles *lru.LRUExpireCache
 }
 
 // progress is the state of one reconciliation.
@@ -99,7 +88,7 @@ type progress struct {
 func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
 	ctx = cache.RememberWorkloads(ctx)
 	migrate.ImageUpdateStatus(&u.Status)
-	if err := r.slots.restore(ctx); err != nil {
+	if err := r.scans.slots.restore(ctx); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
 	settings, err := cache.GetFixes(ctx, r.Client, u.Namespace, r.ClusterNamespace)
@@ -119,10 +108,10 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.skipManagedImage,
 		r.listCandidates,
 		r.skipIgnoredRelease,
-		r.trackAdditions,
+		r.judge.trackAdditions,
 		r.dateEarlierOffer,
 		r.renewScan,
-		r.scanCandidates,
+		r.scans.scanCandidates,
 		r.propose,
 		r.renewReadiness,
 		r.dateLaterRelease,
@@ -140,7 +129,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, p.recheck)
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, originRecheck(u))
-	p.result.AfterStatusUpdate = func() { r.slots.wakeNext(ctx) }
+	p.result.AfterStatusUpdate = func() { r.scans.slots.wakeNext(ctx) }
 	return conclude(u, p.result), nil
 }
 
@@ -194,60 +183,10 @@ func concernsOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
 func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	u.Status.SetOffer(nil)
 	u.Status.Readiness = nil
-	u.Status.ScanRequestTime = metav1.Time{}
-	r.slots.leave(u)
-	return r.cancelScan(ctx, u)
-}
-
-// cancelScan ends a running scan and releases its requests, if that is allowed.
-func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	if imageupdate.IsScanRunning(u) {
-		u.Status.Scan.EndTime = metav1.NewTime(r.Clock.Now())
-		u.Status.Scan.InputsHash, u.Status.Scan.FixableHash = "", ""
-	}
-	if err := r.releaseScan(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
-		return err
-	}
-	return nil
+	r.scans.dequeue(u)
+	return r.scans.cancel(ctx, u)
 }
 
 func notReady(reason, message string) lifecycle.SyncResult {
 	return lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
-}
-
-// SetupWithManager registers the imageupdate controller.
-func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
-	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
-	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
-	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
-	r.obstacles = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
-	r.slots.Sources = &r.Sources
-	r.retries = newRetries()
-	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
-		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
-	}
-	updatesOf := func(ctx context.Context, namespace client.Object) []reconcile.Request {
-		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
-	}
-	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
-	err := errors.Join(
-		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
-		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
-			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
-			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
-			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
-			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
-			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
-			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
-			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
-			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releasesNextTo), builder.WithPredicates(affectsRelease)).
-			WatchesRawSource(source.Func(r.watchScanReports)).
-			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
-				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,
-			})))
-	if err != nil {
-		return fmt.Errorf("setting up the imageupdate controller: %w", err)
-	}
-	return nil
 }

@@ -34,8 +34,8 @@ func TestAnObsoleteImageUpdateOutlastsItsRetentionWhileItObjects(t *testing.T) {
 	r := &Reconciler{}
 	r.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(u).Build()
 	r.Clock = clocktesting.NewFakeClock(start.Add(30 * obsoleteRetention))
-	r.slots.Sources = &r.Sources
-	g.Expect(r.slots.restore(t.Context())).To(Succeed())
+	r.assemble()
+	g.Expect(r.scans.slots.restore(t.Context())).To(Succeed())
 
 	g.Expect(r.retire(t.Context(), u)).To(HaveField("Gone", false))
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(u), u)).To(Succeed())

@@ -21,10 +21,17 @@ import (
 // maxPullSecrets is the maximum number of a workload's pull Secrets that Candor tries.
 const maxPullSecrets = 10
 
+// registries connects to repositories with the credentials that a policy may use.
+type registries struct {
+	client    *registry.Client
+	secrets   *secrets.Secrets
+	workloads workloadReader
+}
+
 // withRepository calls search with a connection to the image's repository. If the policy's Secret has an entry for it, only that entry is
 // used. Otherwise, the workload's pull Secrets are tried until the registry accepts one, and last the manager's identity or none. A
 // ClusterSignalPolicy skips the pull Secrets, because its scans cannot use them, and other namespaces get its results.
-func (r *Reconciler) withRepository(
+func (r registries) withRepository(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact, settings *imageupdate.Settings,
 	search func(*registry.Repository) error,
 ) error {
@@ -49,7 +56,7 @@ func (r *Reconciler) withRepository(
 		return withHint(err, fmt.Sprintf("%s does not use the pull Secrets of workloads. "+
 			"To use them, enable fixes in a SignalPolicy in this namespace.", settings.Describe()))
 	}
-	references, err := r.listPullSecrets(ctx, u)
+	references, err := r.workloads.listPullSecrets(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -76,8 +83,8 @@ func (r *Reconciler) withRepository(
 }
 
 // withoutSecret calls search with the manager's identity or none.
-func (r *Reconciler) withoutSecret(ctx context.Context, image candorv1alpha1.Artifact, search func(*registry.Repository) error) error {
-	repository, err := r.Registry.Open(ctx, image, registry.PullSecret{})
+func (r registries) withoutSecret(ctx context.Context, image candorv1alpha1.Artifact, search func(*registry.Repository) error) error {
+	repository, err := r.client.Open(ctx, image, registry.PullSecret{})
 	if err != nil {
 		return err
 	}
@@ -102,8 +109,10 @@ func isDenied(err error) bool {
 	return isFault && (f.Reason == candorv1alpha1.ReasonRegistryUnauthorized || f.Reason == candorv1alpha1.ReasonRepositoryNotFound)
 }
 
-func (r *Reconciler) openRepository(ctx context.Context, image candorv1alpha1.Artifact, secret client.ObjectKey) (*registry.Repository, error) {
-	data, err := r.Secrets.Read(ctx, secret, corev1.DockerConfigJsonKey, corev1.DockerConfigKey)
+func (r registries) openRepository(
+	ctx context.Context, image candorv1alpha1.Artifact, secret client.ObjectKey,
+) (*registry.Repository, error) {
+	data, err := r.secrets.Read(ctx, secret, corev1.DockerConfigJsonKey, corev1.DockerConfigKey)
 	if _, isUserError := errors.AsType[*secrets.SecretError](err); isUserError {
 		return nil, &fault.Fault{Kind: fault.Wait, After: blockedRecheck, Reason: candorv1alpha1.ReasonRegistryUnauthorized, Err: err}
 	} else if err != nil {
@@ -113,5 +122,5 @@ func (r *Reconciler) openRepository(ctx context.Context, image candorv1alpha1.Ar
 	if len(config) == 0 {
 		config = data[corev1.DockerConfigKey]
 	}
-	return r.Registry.Open(ctx, image, registry.PullSecret{Name: secret.String(), DockerConfig: config})
+	return r.client.Open(ctx, image, registry.PullSecret{Name: secret.String(), DockerConfig: config})
 }

@@ -6,6 +6,8 @@
 // Tags and charts take the same steps: find the origin, list the candidates, scan and judge their images, propose, and advise. A tag is
 // treated as a release with one image.
 //
+// The Reconciler runs those steps. The rules for candidates and verdicts are in fixes/imageupdate, and those for scans in fixes/scan.
+//
 // A package's fixed version says nothing about image tags, so only a scan of a digest is proof. The scanner interface has two
 // implementations: requests to an API, as for RHACS, and suspended Jobs.
 //

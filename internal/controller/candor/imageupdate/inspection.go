@@ -12,10 +12,13 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -28,6 +31,15 @@ const (
 	inspectionTimeout = time.Minute
 )
 
+// inspector checks in the registries whether candidates can be scanned.
+type inspector struct {
+	registries registries
+	platforms  imageupdate.Platforms
+	clock      clock.PassiveClock
+	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
+	obstacles *lru.LRUExpireCache
+}
+
 // obstacleKey changes with the settings for the registry and the retry annotation, and when an image becomes exploited.
 type obstacleKey struct {
 	update types.UID
@@ -38,16 +50,18 @@ func newObstacleKey(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Setting
 	return obstacleKey{u.UID, searchInputs(u, settings)}
 }
 
-// inspectImages checks that the registries have pulls to spare for the containers' images, and reads the platforms and the build dates of
+// inspect checks that the registries have pulls to spare for the containers' images, and reads the platforms and the build dates of
 // the due candidates. That costs pulls too, so it waits for the scan instead of being part of the search.
-func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int, containers []string) error {
+func (in inspector) inspect(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int, containers []string,
+) error {
 	ctx, cancel := context.WithTimeout(ctx, inspectionTimeout)
 	defer cancel()
 	read := map[candorv1alpha1.Artifact]registry.Image{}
 	unserved := map[string]int{}
-	for _, i := range r.planInspections(u, due, containers) {
+	for _, i := range in.planInspections(u, due, containers) {
 		run := func(repository *registry.Repository) error { return i.run(ctx, repository, read) }
-		err := r.withRepository(ctx, u, i.repository, settings, run)
+		err := in.registries.withRepository(ctx, u, i.repository, settings, run)
 		if concernsImages := len(i.unserved) > 0 && isDenied(err); err != nil && !concernsImages {
 			return err
 		}
@@ -66,7 +80,7 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 			u.Status.Candidates[i] = imageupdate.Unavailable(c, changes[j].To, unserved[changes[j].To.Digest])
 			continue
 		}
-		if r.isInspected(c) {
+		if in.isInspected(c) {
 			continue
 		}
 		var platforms []imageupdate.ImagePlatforms
@@ -82,8 +96,8 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 		if c.Chart == nil {
 			c.Source = imageupdate.ParseSource(read[changes[0].To].Source)
 		}
-		c.BuildDates = imageupdate.NewBuildDates(dates, r.Clock.Now())
-		u.Status.Candidates[i] = r.Platforms.Check(c, platforms)
+		c.BuildDates = imageupdate.NewBuildDates(dates, in.clock.Now())
+		u.Status.Candidates[i] = in.platforms.Check(c, platforms)
 	}
 	return nil
 }
@@ -98,8 +112,8 @@ func checkRunningImages(changes []candorv1alpha1.ImageChange, unserved map[strin
 	return nil
 }
 
-func (r *Reconciler) isInspected(c candorv1alpha1.Candidate) bool {
-	return r.Platforms.IsChecked(c) && c.BuildDates != nil
+func (in inspector) isInspected(c candorv1alpha1.Candidate) bool {
+	return in.platforms.IsChecked(c) && c.BuildDates != nil
 }
 
 // inspection holds the requests to one repository, which share a token.
@@ -114,7 +128,7 @@ type inspection struct {
 	unserved map[string]int
 }
 
-func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, containers []string) []*inspection {
+func (in inspector) planInspections(u *candorv1alpha1.ImageUpdate, due []int, containers []string) []*inspection {
 	reserved := reservedPulls
 	if u.Spec.Urgency.Exploited {
 		reserved = reservedPullsIfExploited
@@ -128,7 +142,7 @@ func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, c
 		inspections = append(inspections, &inspection{repository: repository, reservedPulls: reserved})
 		return inspections[len(inspections)-1]
 	}
-	images := imageupdate.Containers(u)
+	images := scan.Containers(u)
 	for _, container := range containers {
 		if image := images[container]; image.Digest != "" {
 			inspectionOf(image).scanned = image.Digest
@@ -138,7 +152,7 @@ func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, c
 		c := u.Status.Candidates[index]
 		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
 			for _, image := range []candorv1alpha1.Artifact{change.From, change.To} {
-				if image.Digest != "" && !r.isInspected(c) {
+				if image.Digest != "" && !in.isInspected(c) {
 					i := inspectionOf(image)
 					i.unchecked = append(i.unchecked, image)
 				}
@@ -185,15 +199,22 @@ func (i *inspection) run(ctx context.Context, repository *registry.Repository, r
 	return denial
 }
 
-// describeObstacle converts a registry's fault to a result, which stands until the registry can be tried again. It returns other errors
+// recordObstacle converts a registry's fault to a result, which stands until the registry can be tried again. It returns other errors
 // unchanged.
-func (r *Reconciler) describeObstacle(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, err error) (lifecycle.SyncResult, error) {
+func (in inspector) recordObstacle(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, err error) (lifecycle.SyncResult, error) {
 	f, isFault := errors.AsType[*fault.Fault](err)
 	if !isFault {
 		return lifecycle.SyncResult{}, err
 	}
 	result := notReady(f.Reason, "Candor has postponed the scan. "+f.Error())
 	result.PollAfter = blockedRecheck
-	r.obstacles.Add(newObstacleKey(u, settings), result, f.After)
+	in.obstacles.Add(newObstacleKey(u, settings), result, f.After)
 	return result, nil
+}
+
+// findObstacle returns the result of recordObstacle while it stands.
+func (in inspector) findObstacle(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool) {
+	cached, _ := in.obstacles.Get(newObstacleKey(u, settings))
+	result, isDelayed := cached.(lifecycle.SyncResult)
+	return result, isDelayed
 }

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 )
 
 // OrphanReconciler deletes the shared scan Jobs whose ImageUpdate was deleted. An ImageUpdate cannot own a Job in another namespace.
@@ -49,11 +48,11 @@ func (r *OrphanReconciler) Reconcile(ctx context.Context, _ ctrl.Request) (ctrl.
 	}
 	listed := sets.New[string]()
 	for i := range updates.Items {
-		listed.Insert(jobsOf(&updates.Items[i])...)
+		listed.Insert(scan.JobsOf(&updates.Items[i])...)
 	}
 	var errs []error
 	for i := range jobs.Items {
-		if job := &jobs.Items[i]; isSharedJob(job) && !listed.Has(job.Name) {
+		if job := &jobs.Items[i]; scan.IsSharedJob(job) && !listed.Has(job.Name) {
 			orphan := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: job.Namespace, Name: job.Name}}
 			errs = append(errs, client.IgnoreNotFound(r.Client.Delete(ctx, orphan, withDependents, uncached)))
 		}
@@ -62,11 +61,6 @@ func (r *OrphanReconciler) Reconcile(ctx context.Context, _ ctrl.Request) (ctrl.
 		return ctrl.Result{}, fmt.Errorf("deleting the scan Jobs of deleted ImageUpdates: %w", err)
 	}
 	return ctrl.Result{}, nil
-}
-
-func isSharedJob(job metav1.Object) bool {
-	owner := metav1.GetControllerOfNoCopy(job)
-	return strings.HasPrefix(job.GetName(), imageupdate.JobPrefix) && owner != nil && owner.Kind == "ClusterSignalPolicy"
 }
 
 // SetupWithManager registers the imageupdate-orphans controller.
@@ -80,7 +74,7 @@ func (r *OrphanReconciler) SetupWithManager(mgr manager.Manager, options control
 	hadSharedScan := predicate.NewPredicateFuncs(func(client.Object) bool { return false })
 	hadSharedScan.DeleteFunc = func(e event.DeleteEvent) bool {
 		u := e.Object.(*candorv1alpha1.ImageUpdate)
-		return len(jobsOf(u)) > 0 && u.Status.Scan.Namespace != ""
+		return len(scan.JobsOf(u)) > 0 && u.Status.Scan.Namespace != ""
 	}
 	// The initial list of policies covers the deletions while the manager was down.
 	hasFixes := predicate.NewPredicateFuncs(func(o client.Object) bool { return o.(*candorv1alpha1.ClusterSignalPolicy).Spec.Fixes != nil })

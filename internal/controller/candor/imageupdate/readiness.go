@@ -68,7 +68,7 @@ func (r *Reconciler) checkTags(ctx context.Context, p *progress, c *candorv1alph
 		}
 
 		var digest string
-		err := r.withRepository(ctx, p.u, change.To, p.settings, func(repository *registry.Repository) (err error) {
+		err := r.registries.withRepository(ctx, p.u, change.To, p.settings, func(repository *registry.Repository) (err error) {
 			digest, err = repository.Resolve(ctx, change.To.Tag)
 			return err
 		})

@@ -4,8 +4,8 @@
 package imageupdate
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,14 +19,18 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// listInReleases returns the ImageUpdates in a namespace whose candidates replace other images too. The caller must not modify them.
-func (r *Reconciler) listInReleases(ctx context.Context, namespace string, options ...client.ListOption) ([]*candorv1alpha1.ImageUpdate, error) {
+// releases finds the ImageUpdates of the images that are updated together, because one chart or one value in Git sets them.
+type releases struct {
+	client client.Reader
+}
+
+// listAll returns the ImageUpdates in a namespace whose candidates replace other images too. The caller must not modify them.
+func (r releases) listAll(ctx context.Context, namespace string, options ...client.ListOption) ([]*candorv1alpha1.ImageUpdate, error) {
 	var list candorv1alpha1.ImageUpdateList
-	if err := r.Client.List(ctx, &list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
+	if err := r.client.List(ctx, &list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
 		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
 	var updates []*candorv1alpha1.ImageUpdate
@@ -39,24 +43,26 @@ func (r *Reconciler) listInReleases(ctx context.Context, namespace string, optio
 	return updates, nil
 }
 
-// listRelease returns the other ImageUpdates that update the same release from the same version.
-func (r *Reconciler) listRelease(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]*candorv1alpha1.ImageUpdate, error) {
+// listOthers returns the other ImageUpdates that update the same release from the same version.
+func (r releases) listOthers(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]*candorv1alpha1.ImageUpdate, error) {
 	if !imageupdate.IsInRelease(u) {
 		return nil, nil
 	}
-	updates, err := r.listInReleases(ctx, u.Namespace)
+	updates, err := r.listAll(ctx, u.Namespace)
 	return slices.DeleteFunc(updates, func(other *candorv1alpha1.ImageUpdate) bool {
 		return other.Name == u.Name || !imageupdate.SharesRelease(u, other)
 	}), err
 }
 
 // getUpdateFor returns the ImageUpdate for an image of u's release. It has no containers if the image has no open Findings.
-func (r *Reconciler) getUpdateFor(ctx context.Context, u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact) (*candorv1alpha1.ImageUpdate, error) {
+func (r releases) getUpdateFor(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact,
+) (*candorv1alpha1.ImageUpdate, error) {
 	if image == u.Spec.Image {
 		return u, nil
 	}
 	var list candorv1alpha1.ImageUpdateList
-	if err := r.Client.List(ctx, &list, client.InNamespace(u.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.client.List(ctx, &list, client.InNamespace(u.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
 	if other := imageupdate.FindSibling(list.Items, u, image); other != nil {
@@ -67,8 +73,45 @@ func (r *Reconciler) getUpdateFor(ctx context.Context, u *candorv1alpha1.ImageUp
 	}, nil
 }
 
+// findReported returns an image as the scanner has reported it, if it has open Findings in the namespace. Its tag may have moved since.
+func (r releases) findReported(
+	ctx context.Context, namespace string, image candorv1alpha1.Artifact,
+) (candorv1alpha1.Artifact, bool, error) {
+	var list candorv1alpha1.ImageUpdateList
+	if err := r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return image, false, fmt.Errorf("listing ImageUpdates: %w", err)
+	}
+	var reported []candorv1alpha1.Artifact
+	for i := range list.Items {
+		spec := &list.Items[i].Spec
+		if len(spec.Containers) > 0 && imageupdate.HasSameTag(spec.Image, image) {
+			reported = append(reported, spec.Image)
+		}
+	}
+	if len(reported) == 0 {
+		return image, false, nil
+	}
+	// Nodes can run different images under one tag, and the cache lists in any order.
+	return slices.MinFunc(reported, func(a, b candorv1alpha1.Artifact) int { return cmp.Compare(a.Digest, b.Digest) }), true, nil
+}
+
+// listReplacements returns c's new images, in the order of Changes.
+func (r releases) listReplacements(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate,
+) ([]imageupdate.Replacement, error) {
+	var replacements []imageupdate.Replacement
+	for _, change := range imageupdate.Changes(u.Spec.Image, c) {
+		owner, err := r.getUpdateFor(ctx, u, change.From)
+		if err != nil {
+			return nil, err
+		}
+		replacements = append(replacements, imageupdate.Replacement{Image: change.To, Containers: owner.Spec.Containers})
+	}
+	return replacements, nil
+}
+
 // listReplaced returns the ImageUpdates for the other images that u's candidates replace, if they have open Findings.
-func (r *Reconciler) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]*candorv1alpha1.ImageUpdate, error) {
+func (r releases) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]*candorv1alpha1.ImageUpdate, error) {
 	var updates []*candorv1alpha1.ImageUpdate
 	seen := sets.New(u.Spec.Image)
 	for _, c := range u.Status.Candidates {
@@ -89,25 +132,8 @@ func (r *Reconciler) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUp
 	return updates, nil
 }
 
-// listRunning returns the images that run in u's namespace. A rescan deletes their reports for a while, so open Findings count too.
-func (r *Reconciler) listRunning(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]candorv1alpha1.Artifact, error) {
-	reported, reportsErr := r.listImages(ctx, u)
-	updates, updatesErr := r.listInReleases(ctx, u.Namespace)
-
-	var images []candorv1alpha1.Artifact
-	for _, report := range reported {
-		images = append(images, report.image)
-	}
-	for _, other := range updates {
-		if len(other.Spec.Containers) > 0 {
-			images = append(images, other.Spec.Image)
-		}
-	}
-	return images, errors.Join(reportsErr, updatesErr)
-}
-
 // trackEntries records the Findings about the release's other images in the candidates, which outdates their verdicts if they have changed.
-func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUpdate) (hasChanged bool, err error) {
+func (r releases) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUpdate) (hasChanged bool, err error) {
 	others, err := r.listReplaced(ctx, u)
 	if err != nil || imageupdate.ReleaseOf(u) == nil {
 		return false, err
@@ -117,7 +143,7 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 		contents.Insert(imageupdate.Name(other.Spec.Image) + " " + other.Spec.EntriesHash)
 	}
 
-	members, err := r.listRelease(ctx, u)
+	members, err := r.listOthers(ctx, u)
 	if err != nil {
 		return false, err
 	}
@@ -134,28 +160,29 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 	return hasChanged, nil
 }
 
-// readNewestReleaseReport is like readNewestRunningReport, but includes the other images that u's candidates replace.
-func (r *Reconciler) readNewestReleaseReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
-	newest, reportErr := r.readNewestRunningReport(ctx, u)
-	others, listErr := r.listReplaced(ctx, u)
-	if err := errors.Join(reportErr, listErr); err != nil || newest == nil {
-		return nil, err
+// trackCompanions records the Findings about the other images that the candidates replace. A change outdates the verdicts.
+func (r releases) trackCompanions(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	if imageupdate.IsScanRunning(u) {
+		return nil
 	}
+	others, err := r.listReplaced(ctx, u)
+	if err != nil {
+		return err
+	}
+	slices.SortFunc(others, func(a, b *candorv1alpha1.ImageUpdate) int {
+		return cmp.Compare(imageupdate.Name(a.Spec.Image), imageupdate.Name(b.Spec.Image))
+	})
+	hash := ""
 	for _, other := range others {
-		report, err := r.readNewestRunningReport(ctx, other)
-		if err != nil {
-			return nil, err
-		}
-		if report != nil && report.Updated.After(newest.Updated) {
-			newest = report
-		}
+		hash = imageupdate.Hash(hash, imageupdate.Name(other.Spec.Image), cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
 	}
-	return newest, nil
+	u.Status.RegistryCheck.CompanionsHash = hash
+	return nil
 }
 
-// releasesNextTo returns the ImageUpdates that may have o's image in their release.
-func (r *Reconciler) releasesNextTo(ctx context.Context, o client.Object) []reconcile.Request {
-	updates, _ := r.listInReleases(ctx, o.GetNamespace(), client.DisableReadYourWritesConsistency) // reading the cache does not fail
+// updatesNextTo returns the ImageUpdates that may have o's image in their release.
+func (r releases) updatesNextTo(ctx context.Context, o client.Object) []reconcile.Request {
+	updates, _ := r.listAll(ctx, o.GetNamespace(), client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	var requests []reconcile.Request
 	for _, u := range updates {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})

@@ -5,24 +5,20 @@ package imageupdate
 
 import (
 	"context"
-	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 const (
-	// scanTimeout is how long Candor waits for reports. If the scan of a Job fails, there is neither a report nor an error.
-	scanTimeout = 15 * time.Minute
 	// blockedRecheck is the time until Candor checks again whether a Role, quota or Secret has been fixed.
 	blockedRecheck = 2 * time.Minute
 	// waitRecheck is the time until Candor checks again whether a scan can start.
@@ -31,132 +27,133 @@ const (
 	waitingMessage = "The candidates are waiting for a scan. The most urgent images are scanned first."
 )
 
-func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) bool {
-	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == verdict })
+// scans takes each ImageUpdate's scan from the queue to the verdicts. Package scan has the rules.
+type scans struct {
+	slots     *scanSlots
+	results   resultReader
+	inspector inspector
+	scanners  scanners
+	judge     judge
+	retries   scan.Retries
+	releases  releases
+	platforms imageupdate.Platforms
+	metrics   *Metrics
+	clock     clock.PassiveClock
 }
 
 // scanCandidates requests the missing scans, and judges the candidates whose reports have arrived.
-func (r *Reconciler) scanCandidates(ctx context.Context, p *progress) (err error) {
-	p.result, p.isJudged, err = r.syncScan(ctx, p.u, p.settings)
+func (s *scans) scanCandidates(ctx context.Context, p *progress) (err error) {
+	p.result, p.isJudged, err = s.advance(ctx, p.u, p.settings)
 	switch {
 	case err != nil:
 	case p.result.Reason != candorv1alpha1.ReasonScanning:
 		p.u.Status.ScanRequestTime = metav1.Time{}
 	case p.u.Status.ScanRequestTime.IsZero():
-		p.u.Status.ScanRequestTime = metav1.NewTime(r.Clock.Now())
+		p.u.Status.ScanRequestTime = metav1.NewTime(s.clock.Now())
 	}
 	return err
 }
 
-// syncScan advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
+// advance advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
 // one starts: the requests before they are sent, and the verdicts before the results are released. A restart repeats no comparison.
-func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
-	if scan := u.Status.Scan; scan != nil && isForOtherPolicy(u, settings) {
-		if err := r.cancelScan(ctx, u); err != nil {
+func (s *scans) advance(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
+) (lifecycle.SyncResult, bool, error) {
+	if scan.IsForOtherPolicy(u, settings) {
+		if err := s.cancel(ctx, u); err != nil {
 			return lifecycle.SyncResult{}, false, err
 		}
-		scan.Job, scan.Jobs, scan.Namespace = "", nil, sharedNamespace(settings)
-		scan.Provider = u.Spec.Provider
+		scan.Adopt(u, settings)
 	}
+
 	if imageupdate.IsScanRunning(u) {
-		return r.continueScan(ctx, u, settings)
+		return s.resume(ctx, u, settings)
 	}
-	if err := r.releaseScan(ctx, u); err != nil {
-		r.slots.leave(u)
+	if err := s.scanners.release(ctx, u); err != nil {
+		s.slots.leave(u)
 		result, err := describeRefusal(err)
 		return result, false, err
 	}
-	pollAfter := r.retries.expire(u, r.Clock.Now())
-	due, err := r.planScan(ctx, u, settings)
+
+	pollAfter := s.retries.Expire(u, s.clock.Now())
+	due, err := s.plan(ctx, u, settings)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
 	if len(due) == 0 {
-		r.slots.leave(u)
+		s.slots.leave(u)
 		return lifecycle.SyncResult{PollAfter: pollAfter}, true, nil
 	}
-	result, err := r.reserveScan(ctx, u, settings, due)
+	result, err := s.reserve(ctx, u, settings, due)
 	return result, false, err
 }
 
-// isForOtherPolicy reports whether the most recent scan was for another scanner, or for the other kind of policy.
-func isForOtherPolicy(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) bool {
-	return u.Status.Scan.Provider != u.Spec.Provider || u.Status.Scan.Namespace != sharedNamespace(settings)
-}
-
-// planScan updates the verdicts that need no scan, and returns the indexes of the candidates to scan next.
-func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) ([]int, error) {
-	others, err := r.listRelease(ctx, u)
+// plan updates the verdicts that need no scan, and returns the indexes of the candidates to scan next.
+func (s *scans) plan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) ([]int, error) {
+	others, err := s.releases.listOthers(ctx, u)
 	if err != nil {
 		return nil, err
 	}
-	r.Platforms.Expire(u.Status.Candidates)
-	settings.ApplyMinimumAge(&u.Status, r.Clock.Now()) // the build dates and the verdicts can be new
-	plan := imageupdate.PlanScan(u, others, r.Clock.Now())
+	s.platforms.Expire(u.Status.Candidates)
+	settings.ApplyMinimumAge(&u.Status, s.clock.Now()) // the build dates and the verdicts can be new
+	plan := imageupdate.PlanScan(u, others, s.clock.Now())
 	u.Status.Candidates = plan.Candidates
 	return plan.Due, nil
 }
 
-// reserveScan records a scan for the candidates with the given indexes, if the scanner and the limits allow it.
+// reserve records a scan for the candidates with the given indexes, if the scanner and the limits allow it.
 // An image that has a recent result is not scanned.
-func (r *Reconciler) reserveScan(
+func (s *scans) reserve(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int,
 ) (lifecycle.SyncResult, error) {
-	if obstacle, isDelayed := r.obstacles.Get(newObstacleKey(u, settings)); isDelayed {
-		r.slots.leave(u)
-		return obstacle.(lifecycle.SyncResult), nil
+	if obstacle, isDelayed := s.inspector.findObstacle(u, settings); isDelayed {
+		s.slots.leave(u)
+		return obstacle, nil
 	}
-	containers, now := containersFor(u, due), r.Clock.Now()
-	var scan candorv1alpha1.CandidateScan
-	var unscanned []string
-	if isKnown, err := r.hasSharedResults(ctx, u, settings, containers); err != nil {
+
+	now := s.clock.Now()
+	containers := scan.ContainersFor(u, due)
+	areShared, err := s.results.areShared(ctx, u, settings, containers)
+	if err != nil {
 		return lifecycle.SyncResult{}, err
-	} else if !isKnown {
-		if isFree, err := r.slots.acquire(ctx, u); !isFree || err != nil {
+	}
+
+	var planned candorv1alpha1.CandidateScan
+	var unscanned []string
+	if !areShared {
+		if isFree, err := s.slots.acquire(ctx, u); !isFree || err != nil {
 			return waitingForSlot(u), err
 		}
-		stored, err := r.openResults(ctx, u, settings)
+		results, err := s.results.read(ctx, u, settings)
 		if err == nil {
-			unscanned = slices.DeleteFunc(containers, stored.has)
-			scan, err = r.scannerFor(u.Spec.Provider).plan(ctx, u, settings, stored.workload, unscanned)
+			unscanned = results.Missing(containers, s.clock.Now())
+			planned, err = s.scanners.of(u.Spec.Provider).plan(ctx, u, settings, results.Workload, unscanned)
 		}
 		if err != nil {
-			r.slots.leave(u)
+			s.slots.leave(u)
 			return describeRefusal(err)
 		}
 	}
-	if err := r.inspectImages(ctx, u, settings, due, unscanned); err != nil {
-		r.slots.leave(u)
-		return r.describeObstacle(u, settings, err)
+
+	if err := s.inspector.inspect(ctx, u, settings, due, unscanned); err != nil {
+		s.slots.leave(u)
+		return s.inspector.recordObstacle(u, settings, err)
 	}
-	stillDue, err := r.planScan(ctx, u.DeepCopy(), settings)
+	stillDue, err := s.plan(ctx, u.DeepCopy(), settings)
 	if err != nil {
-		r.slots.leave(u)
+		s.slots.leave(u)
 		return lifecycle.SyncResult{}, err
 	}
 	if !sets.New(stillDue...).HasAll(due...) { // the platforms or the dates have changed the plan
-		r.slots.join(u)
+		s.slots.join(u)
 		return scanning(waitingMessage, time.Second), nil
 	}
-	scan.Provider, scan.Namespace = u.Spec.Provider, sharedNamespace(settings)
-	scan.InputsHash, scan.FixableHash = imageupdate.ScanHash(u), imageupdate.FixableHash(u)
-	scan.StartTime = metav1.NewTime(now)
-	u.Status.Scan = &scan
+
+	scan.Begin(u, settings, planned, now)
 	if len(unscanned) == 0 {
 		return scanning("Candor is comparing the reports from earlier scans.", time.Second), nil
 	}
-	return awaitingReports(u, time.Second), nil
-}
-
-// containersFor returns the distinct containers that the candidates with the given indexes need.
-func containersFor(u *candorv1alpha1.ImageUpdate, indexes []int) []string {
-	containers := sets.New[string]()
-	for _, i := range indexes {
-		for _, pair := range imageupdate.Pairs(u.Status.Candidates[i]) {
-			containers.Insert(pair.Current, pair.Candidate)
-		}
-	}
-	return sets.List(containers)
+	return scanning(scan.DescribeWait(u), time.Second), nil
 }
 
 // waitingForSlot keeps a refusal, because the next attempt will probably get the same one.
@@ -167,63 +164,100 @@ func waitingForSlot(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
 	return scanning(waitingMessage, waitRecheck)
 }
 
-// continueScan ends the scan once all reports have arrived or the time is up.
-func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
-	r.slots.leave(u) // the cache now counts the scan
-	scan, now := u.Status.Scan, r.Clock.Now()
-	if len(scan.Jobs) == 0 && scan.Job != "" { // earlier versions put all images in one Job
-		scan.EndTime = metav1.NewTime(now)
+// resume ends the scan once all reports have arrived or the time is up.
+func (s *scans) resume(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
+) (lifecycle.SyncResult, bool, error) {
+	s.slots.leave(u) // the cache now counts the scan
+	now := s.clock.Now()
+	if scan.HasCombinedJob(u.Status.Scan) {
+		u.Status.Scan.EndTime = metav1.NewTime(now)
 		return scanning("Candor is replacing a scan that an earlier version started.", time.Second), false, nil
 	}
-	s := r.scannerFor(scan.Provider)
-	state, err := s.read(ctx, u)
+
+	scanner := s.scanners.of(u.Status.Scan.Provider)
+	state, err := scanner.read(ctx, u)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
-	remaining := state.deadline(scan).Sub(now)
-	if len(state.unrequested) > 0 && remaining > 0 {
-		if err := s.start(ctx, u, settings, state.unrequested); err != nil {
+
+	remaining := state.Deadline(u.Status.Scan).Sub(now)
+	if len(state.Unrequested) > 0 && remaining > 0 {
+		if err := scanner.start(ctx, u, settings, state.Unrequested); err != nil {
 			result, err := describeRefusal(err) // the scan stays, because an earlier request may have succeeded
 			return result, false, err
 		}
 	}
-	isComplete := len(state.unrequested) == 0 && len(state.running) == 0
-	if !isComplete && remaining > 0 {
-		return awaitingReports(u, remaining), false, nil
+	if !state.IsComplete() && remaining > 0 {
+		return scanning(scan.DescribeWait(u), remaining), false, nil
 	}
-	for _, container := range state.running { // an image that was never requested has not failed
-		state.finished[container] = scanResult{}
-	}
-	if err := r.judge(ctx, u, settings, state.finished); err != nil {
+
+	scanned := state.FinalResults()
+	if err := s.setVerdicts(ctx, u, settings, scanned); err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
-	scan.EndTime = metav1.NewTime(now)
-	if len(state.finished) > 0 {
-		r.Metrics.countScan(isComplete)
+	u.Status.Scan.EndTime = metav1.NewTime(now)
+	if len(scanned) > 0 {
+		s.metrics.countScan(state.IsComplete())
 	}
-	due, err := r.planScan(ctx, u, settings)
+
+	due, err := s.plan(ctx, u, settings)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
 	if len(due) > 0 {
-		r.slots.join(u)
+		s.slots.join(u)
 		return scanning(waitingMessage, time.Second), false, nil
 	}
 	return lifecycle.SyncResult{PollAfter: time.Second}, true, nil
 }
 
-func scanning(message string, pollAfter time.Duration) lifecycle.SyncResult {
-	return lifecycle.SyncResult{Status: metav1.ConditionUnknown, Reason: candorv1alpha1.ReasonScanning, Message: message, PollAfter: pollAfter}
+// setVerdicts takes the results of the running scan, keyed by container. A candidate stays without a verdict if it needs another scan.
+func (s *scans) setVerdicts(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, scanned map[string]scan.Result,
+) error {
+	results, err := s.results.read(ctx, u, settings)
+	if err != nil {
+		return err
+	}
+	available := results.Collect(scanned)
+
+	for i, c := range u.Status.Candidates {
+		if c.Verdict != "" || !s.platforms.IsChecked(c) {
+			continue
+		}
+		evidence, isComparable := results.SelectEvidence(c, available)
+		if !isComparable {
+			continue
+		}
+
+		judged, err := s.judge.compare(ctx, u, c, evidence)
+		if err != nil {
+			return err
+		}
+		u.Status.Candidates[i] = evidence.Annotate(judged)
+		if judged.Verdict == candorv1alpha1.VerdictUnknown {
+			s.retries.Schedule(u, judged, s.clock.Now())
+		}
+	}
+	return nil
 }
 
-func awaitingReports(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
-	name := imageupdate.ScannerOf(u).Name
-	if len(u.Status.Scan.Jobs) == 0 {
-		return scanning(fmt.Sprintf("Candor is waiting for %s to scan %s.", name, findings.FormatCount(len(u.Status.Scan.Requests), "image")), pollAfter)
+// cancel ends a running scan and releases its requests, if that is allowed.
+func (s *scans) cancel(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	scan.Cancel(u, s.clock.Now())
+	if err := s.scanners.release(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
+		return err
 	}
-	jobs, where := strings.Join(u.Status.Scan.Jobs, ", "), ""
-	if namespace := u.Status.Scan.Namespace; namespace != "" {
-		where = " in namespace " + namespace
-	}
-	return scanning(fmt.Sprintf("Candor is waiting for %s's reports about these Jobs%s: %s.", name, where, jobs), pollAfter)
+	return nil
+}
+
+// dequeue withdraws u's request for a scan.
+func (s *scans) dequeue(u *candorv1alpha1.ImageUpdate) {
+	u.Status.ScanRequestTime = metav1.Time{}
+	s.slots.leave(u)
+}
+
+func scanning(message string, pollAfter time.Duration) lifecycle.SyncResult {
+	return lifecycle.SyncResult{Status: metav1.ConditionUnknown, Reason: candorv1alpha1.ReasonScanning, Message: message, PollAfter: pollAfter}
 }

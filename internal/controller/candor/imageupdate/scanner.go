@@ -6,59 +6,51 @@ package imageupdate
 import (
 	"context"
 	"errors"
-	"time"
+
+	corev1 "k8s.io/api/core/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
-// scanner scans images that are not running. An image is named by its key in imageupdate.Containers. No method waits for a scan. An error
+// scanner scans images that are not running. An image is named by its key in scan.Containers. No method waits for a scan. An error
 // that a user must fix is a *fault.Fault.
 type scanner interface {
 	// plan returns the part of status.scan that lists the images, if their scans are allowed. It starts nothing.
-	plan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, w workload, containers []string) (candorv1alpha1.CandidateScan, error)
+	plan(
+		ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, pod corev1.PodTemplateSpec, containers []string,
+	) (candorv1alpha1.CandidateScan, error)
 	// read returns the state of each image in status.scan.
-	read(ctx context.Context, u *candorv1alpha1.ImageUpdate) (scanState, error)
+	read(ctx context.Context, u *candorv1alpha1.ImageUpdate) (scan.Progress, error)
 	// start requests the scans of some of those images. u is reconciled when they end.
 	start(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, containers []string) error
 	// release discards the requests, and removes them from status.scan.
 	release(ctx context.Context, u *candorv1alpha1.ImageUpdate) error
-	// explainFailure returns the next step for candidates whose scans have failed.
-	explainFailure(u *candorv1alpha1.ImageUpdate) string
 }
 
-// scanState divides the containers of a running scan by their progress.
-type scanState struct {
-	unrequested, running []string
-	finished             map[string]scanResult
-	// lastRequest is set if the requests wait for each other. It is the current time while one of them has not been sent.
-	lastRequest time.Time
+// scanners holds the scanner for each provider.
+type scanners struct {
+	apis map[string]apiScanner
+	jobs jobScanner
 }
 
-// deadline returns the time at which the running containers have failed.
-func (s scanState) deadline(scan *candorv1alpha1.CandidateScan) time.Time {
-	if s.lastRequest.After(scan.StartTime.Time) {
-		return s.lastRequest.Add(scanTimeout)
+// of takes the value of spec.provider.
+func (s scanners) of(provider string) scanner {
+	if api, hasAPI := s.apis[provider]; hasAPI {
+		return api
 	}
-	return scan.StartTime.Add(scanTimeout)
+	return s.jobs
 }
 
-// scannerFor takes the value of spec.provider.
-func (r *Reconciler) scannerFor(provider string) scanner {
-	if runner := r.ScanAPIs[provider]; runner != nil {
-		return apiScanner{r, runner}
-	}
-	return jobScanner{r}
-}
-
-// releaseScan discards the requests of the most recent scan.
-func (r *Reconciler) releaseScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+// release discards the requests of the most recent scan.
+func (s scanners) release(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	if u.Status.Scan == nil {
 		return nil
 	}
-	return r.scannerFor(u.Status.Scan.Provider).release(ctx, u)
+	return s.of(u.Status.Scan.Provider).release(ctx, u)
 }
 
 // describeRefusal converts an error that a user must fix to a result. It returns other errors unchanged.

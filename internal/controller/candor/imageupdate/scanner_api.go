@@ -6,24 +6,26 @@ package imageupdate
 import (
 	"context"
 	"errors"
-	"fmt"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // apiScanner requests each scan from the scanner's API.
 type apiScanner struct {
-	*Reconciler
-	runner *apiscan.Runner
+	*Sources
+	registries registries
+	workers    *workers
+	runner     *apiscan.Runner
 }
 
 func requestKey(u *candorv1alpha1.ImageUpdate, container string) string {
@@ -38,30 +40,30 @@ func (s apiScanner) checkCredentials(settings *imageupdate.Settings) error {
 }
 
 func (s apiScanner) plan(
-	_ context.Context, _ *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, _ workload, containers []string,
+	_ context.Context, _ *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, _ corev1.PodTemplateSpec, containers []string,
 ) (candorv1alpha1.CandidateScan, error) {
 	return candorv1alpha1.CandidateScan{Requests: containers}, s.checkCredentials(settings)
 }
 
-func (s apiScanner) read(_ context.Context, u *candorv1alpha1.ImageUpdate) (scanState, error) {
-	state := scanState{finished: map[string]scanResult{}}
+func (s apiScanner) read(_ context.Context, u *candorv1alpha1.ImageUpdate) (scan.Progress, error) {
+	state := scan.Progress{Finished: map[string]scan.Result{}}
 	for _, container := range u.Status.Scan.Requests {
 		progress, isStarted := s.runner.Get(requestKey(u, container))
-		if progress.Sent.After(state.lastRequest) {
-			state.lastRequest = progress.Sent
+		if progress.Sent.After(state.LastRequest) {
+			state.LastRequest = progress.Sent
 		}
 		switch result := progress.Result; {
 		case !isStarted:
-			state.unrequested = append(state.unrequested, container)
+			state.Unrequested = append(state.Unrequested, container)
 		case result == nil && progress.Sent.IsZero():
-			state.running = append(state.running, container)
-			state.lastRequest = s.Clock.Now()
+			state.Running = append(state.Running, container)
+			state.LastRequest = s.Clock.Now()
 		case result == nil:
-			state.running = append(state.running, container)
+			state.Running = append(state.Running, container)
 		case result.Err != nil:
-			state.finished[container] = scanResult{failure: result.Err.Error()}
+			state.Finished[container] = scan.Result{Failure: result.Err.Error()}
 		default:
-			state.finished[container] = scanResult{report: result.Report}
+			state.Finished[container] = scan.Result{Report: result.Report}
 		}
 	}
 	return state, nil
@@ -82,15 +84,15 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 		request.Namespace = settings.Namespace
 	}
 	u = u.DeepCopy() // the scans outlast the reconciliation
-	images := imageupdate.Containers(u)
+	images := scan.Containers(u)
 	for _, container := range containers {
 		request.Image = imageupdate.Reference(images[container])
 		request.Tag = images[container].Tag
-		request.IsRunning = len(imageupdate.CandidatesOf(u, container)) > 0
-		s.runner.Start(s.lifetime, requestKey(u, container), apiscan.Task{
+		request.IsRunning = len(scan.CandidatesOf(u, container)) > 0
+		s.runner.Start(s.workers.lifetime, requestKey(u, container), apiscan.Task{
 			ScanRequest: request,
 			Authorize:   func(ctx context.Context) error { return s.authorize(ctx, u, settings, images[container]) },
-			OnDone:      func() { s.slots.enqueue(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)}) },
+			OnDone:      func() { s.workers.wake(client.ObjectKeyFromObject(u)) },
 		})
 	}
 	return nil
@@ -104,7 +106,7 @@ func (s apiScanner) authorize(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	}
 	ctx, cancel := context.WithTimeout(ctx, inspectionTimeout)
 	defer cancel()
-	err := s.withRepository(ctx, u, image, settings, func(repository *registry.Repository) error {
+	err := s.registries.withRepository(ctx, u, image, settings, func(repository *registry.Repository) error {
 		platforms, err := repository.ListPlatforms(ctx, image.Digest)
 		if err == nil && platforms == nil {
 			return repository.MissingTag(image.Tag)
@@ -123,9 +125,4 @@ func (s apiScanner) release(_ context.Context, u *candorv1alpha1.ImageUpdate) er
 	}
 	u.Status.Scan.Requests = nil
 	return nil
-}
-
-func (apiScanner) explainFailure(u *candorv1alpha1.ImageUpdate) string {
-	return fmt.Sprintf("Candor retries within an hour, and then less often. For the errors of %s, an administrator can run this in its cluster: %s",
-		imageupdate.ScannerOf(u).Name, imageupdate.ScannerOf(u).LogCommand)
 }

@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 )
 
@@ -34,7 +35,7 @@ func TestARequestThatWaitsForASlotDoesNotTimeOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		connect := func() (findings.Connection, error) { return findings.Connection{Client: &http.Client{}}, nil }
-		s := apiScanner{&Reconciler{Sources: Sources{Clock: clock.RealClock{}}}, apiscan.NewRunner(slowScanner{}, nil, connect, clock.RealClock{})}
+		s := apiScanner{Sources: &Sources{Clock: clock.RealClock{}}, runner: apiscan.NewRunner(slowScanner{}, nil, connect, clock.RealClock{})}
 		u := &candorv1alpha1.ImageUpdate{}
 		u.Status.Scan = &candorv1alpha1.CandidateScan{StartTime: metav1.Now(), Requests: []string{"a", "b", "c", "d", "e", "f", "g"}}
 		for _, container := range u.Status.Scan.Requests {
@@ -44,13 +45,13 @@ func TestARequestThatWaitsForASlotDoesNotTimeOut(t *testing.T) {
 			synctest.Wait()
 			state, err := s.read(t.Context(), u)
 			g.Expect(err).NotTo(HaveOccurred())
-			if len(state.running) == 0 {
-				g.Expect(state.finished).To(HaveLen(len(u.Status.Scan.Requests)))
+			if len(state.Running) == 0 {
+				g.Expect(state.Finished).To(HaveLen(len(u.Status.Scan.Requests)))
 				break
 			}
-			g.Expect(state.deadline(u.Status.Scan)).To(BeTemporally(">", time.Now()))
+			g.Expect(state.Deadline(u.Status.Scan)).To(BeTemporally(">", time.Now()))
 			time.Sleep(time.Minute)
 		}
-		g.Expect(time.Since(u.Status.Scan.StartTime.Time)).To(BeNumerically(">", 2*scanTimeout))
+		g.Expect(time.Since(u.Status.Scan.StartTime.Time)).To(BeNumerically(">", 2*scan.Timeout))
 	})
 }

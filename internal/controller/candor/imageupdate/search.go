@@ -5,7 +5,6 @@ package imageupdate
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -68,8 +67,7 @@ func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 	if settings.Namespace == "" {
 		p.result = notReady(candorv1alpha1.ReasonScanForbidden, fixsetup.NoNamespace)
 		p.isDone = true
-		u.Status.ScanRequestTime = metav1.Time{}
-		r.slots.leave(u)
+		r.scans.dequeue(u)
 		return nil
 	}
 	if check := u.Status.RegistryCheck; check != nil {
@@ -79,7 +77,7 @@ func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 		return err
 	}
 	if isSetByChart(u) {
-		return r.trackCompanions(ctx, u)
+		return r.releases.trackCompanions(ctx, u)
 	}
 	isComparable, err := r.hasComparableTag(ctx, u)
 	if err != nil {
@@ -98,7 +96,7 @@ func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 	if err != nil {
 		return err
 	}
-	return r.trackCompanions(ctx, u)
+	return r.releases.trackCompanions(ctx, u)
 }
 
 // isSetByChart reports whether u's candidates are versions of a chart instead of tags.
@@ -111,7 +109,7 @@ func (r *Reconciler) hasComparableTag(ctx context.Context, u *candorv1alpha1.Ima
 	if imageupdate.IsVersioned(u.Spec.Image.Tag) || imageupdate.IsFloating(u.Spec.Image) {
 		return true, nil
 	}
-	return r.isPinned(ctx, u)
+	return r.workloads.isPinned(ctx, u)
 }
 
 // skipUnversioned is the search for an image that can have no proposal. Its digest may have run under a version tag before.
@@ -133,13 +131,6 @@ func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchNone, next)
 	p.hasSearched = true
 	return nil
-}
-
-func describeUnversioned(image candorv1alpha1.Artifact) string {
-	if image.Tag == "" {
-		return "The image is referenced only by its digest, so Candor proposes no other image."
-	}
-	return fmt.Sprintf("The tag %q is not a version, so Candor proposes no other tag.", image.Tag)
 }
 
 // searchInputs changes with the settings for the search, and with the exploited vulnerabilities that have a fix.

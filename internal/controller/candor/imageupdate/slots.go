@@ -8,19 +8,23 @@ import (
 	"fmt"
 	"sync"
 
+	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // indexScanning selects the ImageUpdates that wait for reports, by the namespace of their Jobs or by anyNamespace.
 const indexScanning, anyNamespace = "scanning", "*"
 
 func scanningKeys(o client.Object) []string {
-	if u := o.(*candorv1alpha1.ImageUpdate); imageupdate.IsScanRunning(u) && len(jobsOf(u))+len(u.Status.Scan.Requests) > 0 {
-		return []string{anyNamespace, jobNamespace(u)}
+	if u := o.(*candorv1alpha1.ImageUpdate); scan.HoldsSlot(u) {
+		return []string{anyNamespace, scan.JobNamespace(u)}
 	}
 	return nil
 }
@@ -36,14 +40,25 @@ func (r *Reconciler) rankOf(u *candorv1alpha1.ImageUpdate) int {
 	return int(imageupdate.ScanPriority(u, r.Clock.Now()))
 }
 
+// workers lets a scan reach the running controller. Its fields are set before the first reconciliation.
+type workers struct {
+	// lifetime ends when the controller stops.
+	lifetime context.Context
+	queue    workqueue.TypedRateLimitingInterface[reconcile.Request]
+}
+
+func (w *workers) wake(key client.ObjectKey) {
+	lifecycle.AddRanked(w.queue, reconcile.Request{NamespacedName: key}, slotRank)
+}
+
 // scanSlots connects the queue for scans to the stored scans, and to the controller's workers.
 type scanSlots struct {
-	*Sources
-	// enqueue is set before the first reconciliation.
-	enqueue func(reconcile.Request)
+	client  client.Reader
+	clock   clock.PassiveClock
+	workers *workers
 
 	mu    sync.Mutex
-	queue *imageupdate.Queue
+	queue *scan.Queue
 }
 
 // restore fills the queue once. It must precede all other methods.
@@ -54,10 +69,10 @@ func (s *scanSlots) restore(ctx context.Context) error {
 		return nil
 	}
 	var all candorv1alpha1.ImageUpdateList
-	if err := s.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing ImageUpdates: %w", err)
 	}
-	s.queue = imageupdate.NewQueue(all.Items, s.Clock.Now())
+	s.queue = scan.NewQueue(all.Items, s.clock.Now())
 	return nil
 }
 
@@ -66,13 +81,13 @@ func (s *scanSlots) acquire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	scanning, err := s.listScanning(ctx)
-	return err == nil && s.queue.Admit(u, scanning, s.Clock.Now()), err
+	return err == nil && s.queue.Admit(u, scanning, s.clock.Now()), err
 }
 
 func (s *scanSlots) join(u *candorv1alpha1.ImageUpdate) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.queue.Join(u, s.Clock.Now())
+	s.queue.Join(u, s.clock.Now())
 }
 
 func (s *scanSlots) leave(u *candorv1alpha1.ImageUpdate) {
@@ -92,14 +107,14 @@ func (s *scanSlots) wakeNext(ctx context.Context) {
 	if err != nil { // that poll reports the error
 		return
 	}
-	for _, key := range s.queue.Next(scanning, s.Clock.Now()) {
-		s.enqueue(reconcile.Request{NamespacedName: key})
+	for _, key := range s.queue.Next(scanning, s.clock.Now()) {
+		s.workers.wake(key)
 	}
 }
 
 func (s *scanSlots) listScanning(ctx context.Context) ([]candorv1alpha1.ImageUpdate, error) {
 	var list candorv1alpha1.ImageUpdateList
-	if err := s.Client.List(ctx, &list, client.MatchingFields{indexScanning: anyNamespace}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := s.client.List(ctx, &list, client.MatchingFields{indexScanning: anyNamespace}, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing the running scans: %w", err)
 	}
 	return list.Items, nil

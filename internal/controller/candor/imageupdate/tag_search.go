@@ -52,7 +52,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	}
 
 	var found search
-	err := r.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
+	err := r.registries.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
 		started := repository.Join(shared)
 		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
 			found, err = findNewerTags(ctx, repository, u, settings)

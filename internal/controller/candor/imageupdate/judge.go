@@ -15,14 +15,45 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/scan"
 )
 
+// judge gives candidates their verdicts under the current Findings, Suppressions and exploits.
+type judge struct {
+	*Sources
+	releases releases
+}
+
+// compare returns c with its verdict. Only the vulnerabilities in open Findings count as removed.
+func (j judge) compare(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, evidence scan.Evidence,
+) (candorv1alpha1.Candidate, error) {
+	var comparisons []imageupdate.Comparison
+	changes := imageupdate.Changes(u.Spec.Image, c)
+	for i, pair := range evidence {
+		owner, err := j.releases.getUpdateFor(ctx, u, changes[i].From)
+		if err != nil {
+			return c, err
+		}
+		baseline, err := j.newBaseline(ctx, owner, j.annotate(pair.Baseline.Report))
+		if err != nil {
+			return c, err
+		}
+		baseline.Overdue, err = j.readOverdue(ctx, owner)
+		if err != nil {
+			return c, err
+		}
+		comparisons = append(comparisons, imageupdate.Comparison{Baseline: baseline, Report: j.annotate(pair.Candidate.Report)})
+	}
+	return j.judgeWithSuppressions(ctx, u, c, comparisons)
+}
+
 // judgeWithSuppressions returns c with its verdict, which ignores the additions that would be suppressed.
-func (r *Reconciler) judgeWithSuppressions(
+func (j judge) judgeWithSuppressions(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, comparisons []imageupdate.Comparison,
 ) (candorv1alpha1.Candidate, error) {
-	outlook, outlookErr := r.readOutlook(ctx, u)
-	replacements, listErr := r.listReplacements(ctx, u, c)
+	outlook, outlookErr := j.readOutlook(ctx, u)
+	replacements, listErr := j.releases.listReplacements(ctx, u, c)
 	if err := errors.Join(outlookErr, listErr); err != nil {
 		return c, err
 	}
@@ -37,20 +68,20 @@ func (r *Reconciler) judgeWithSuppressions(
 }
 
 // trackAdditions removes the verdicts whose additions have other Suppressions or exploits now.
-func (r *Reconciler) trackAdditions(ctx context.Context, p *progress) error {
+func (j judge) trackAdditions(ctx context.Context, p *progress) error {
 	u := p.u
 	if imageupdate.IsScanRunning(u) || !slices.ContainsFunc(u.Status.Candidates, imageupdate.HasAdditions) {
 		return nil
 	}
-	outlook, err := r.readOutlook(ctx, u)
+	outlook, err := j.readOutlook(ctx, u)
 	if err != nil {
 		return err
 	}
 	for i, c := range u.Status.Candidates {
-		if c.AdviceOnly && imageupdate.HasRecentScan(u, r.Clock.Now()) {
+		if c.AdviceOnly && imageupdate.HasRecentScan(u, j.Clock.Now()) {
 			continue
 		}
-		replacements, err := r.listReplacements(ctx, u, c)
+		replacements, err := j.releases.listReplacements(ctx, u, c)
 		if err != nil {
 			return err
 		}
@@ -61,28 +92,16 @@ func (r *Reconciler) trackAdditions(ctx context.Context, p *progress) error {
 	return nil
 }
 
-func (r *Reconciler) readOutlook(ctx context.Context, u *candorv1alpha1.ImageUpdate) (imageupdate.Outlook, error) {
-	rules, err := cache.ListRules(ctx, r.Client, u.Namespace)
-	return imageupdate.Outlook{Rules: rules, Exploits: r.Exploits.Get(), Provider: imageupdate.ProviderOf(u), Now: r.Clock.Now()}, err
-}
-
-// listReplacements returns c's new images, in the order of Changes.
-func (r *Reconciler) listReplacements(ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) ([]imageupdate.Replacement, error) {
-	var replacements []imageupdate.Replacement
-	for _, change := range imageupdate.Changes(u.Spec.Image, c) {
-		owner, err := r.getUpdateFor(ctx, u, change.From)
-		if err != nil {
-			return nil, err
-		}
-		replacements = append(replacements, imageupdate.Replacement{Image: change.To, Containers: owner.Spec.Containers})
-	}
-	return replacements, nil
+func (j judge) readOutlook(ctx context.Context, u *candorv1alpha1.ImageUpdate) (imageupdate.Outlook, error) {
+	rules, err := cache.ListRules(ctx, j.Client, u.Namespace)
+	return imageupdate.Outlook{Rules: rules, Exploits: j.Exploits.Get(), Provider: imageupdate.ProviderOf(u), Now: j.Clock.Now()}, err
 }
 
 // updatesForRule returns the ImageUpdates whose verdicts a Suppression, ClusterSuppression or VEXSource can change.
-func (r *Reconciler) updatesForRule(ctx context.Context, rule client.Object) []reconcile.Request {
+func (j judge) updatesForRule(ctx context.Context, rule client.Object) []reconcile.Request {
 	var list candorv1alpha1.ImageUpdateList
-	err := r.Client.List(ctx, &list, client.InNamespace(rule.GetNamespace()), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	err := j.Client.List(ctx, &list, client.InNamespace(rule.GetNamespace()),
+		client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list the ImageUpdates for a Suppression")
 	}

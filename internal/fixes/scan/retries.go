@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package imageupdate
+package scan
 
 import (
 	"time"
@@ -10,7 +10,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
@@ -21,8 +20,8 @@ const (
 	maxRetries = 8192
 )
 
-// retries holds the time of the next scan for each candidate whose verdict is Unknown. After a restart, the delays start again.
-type retries struct {
+// Retries holds the time of the next scan for each candidate whose verdict is Unknown. After a restart, the delays start again.
+type Retries struct {
 	cache *sizedcache.Cache[retryKey, retry]
 }
 
@@ -38,14 +37,15 @@ type retry struct {
 	failureDelay time.Duration
 }
 
-func newRetries() retries { return retries{sizedcache.New[retryKey, retry](maxRetries)} }
+// NewRetries returns an empty schedule, which is safe for concurrent use.
+func NewRetries() Retries { return Retries{sizedcache.New[retryKey, retry](maxRetries)} }
 
 func newRetryKey(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) retryKey {
 	return retryKey{u.UID, imageupdate.FixableHash(u), c.Version(), c.Digest}
 }
 
-// schedule records that u's most recent scan gave c its verdict at the given time. It returns the time of the next scan.
-func (r retries) schedule(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, judged time.Time) time.Time {
+// Schedule records that u's most recent scan gave c its verdict at the given time. It returns the time of the next scan.
+func (r Retries) Schedule(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, judged time.Time) time.Time {
 	key := newRetryKey(u, c)
 	last, exists := r.cache.Get(key)
 	if exists && last.scanStart.Equal(u.Status.Scan.StartTime.Time) { // a scan is judged again if its status update failed
@@ -61,28 +61,37 @@ func (r retries) schedule(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candid
 }
 
 // due returns the time of c's next scan.
-func (r retries) due(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) time.Time {
+func (r Retries) due(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) time.Time {
 	if next, exists := r.cache.Get(newRetryKey(u, c)); exists {
 		return next.due
 	}
-	return r.schedule(u, c, u.Status.Scan.EndTime.Time)
+	return r.Schedule(u, c, u.Status.Scan.EndTime.Time)
 }
 
-// expire removes the verdicts whose next scan is due, and returns the time until the next one is, or zero.
-func (r retries) expire(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duration {
+// Expire removes the verdicts whose next scan is due, and returns the time until the next one is, or zero.
+func (r Retries) Expire(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duration {
+	if u.Status.Scan == nil {
+		return 0
+	}
+
 	var next time.Duration
 	for i, c := range u.Status.Candidates {
-		if c.AdviceOnly { // the next search decides which build gets the day's scan
+		if !needsRetry(c) {
 			continue
 		}
-		if c.Verdict != candorv1alpha1.VerdictUnknown || len(imageupdate.Pairs(c)) == 0 || u.Status.Scan == nil {
-			continue
-		}
-		if remaining := r.due(u, c).Sub(now); remaining > 0 {
-			next = lifecycle.Earliest(next, remaining)
-		} else {
+		switch remaining := r.due(u, c).Sub(now); {
+		case remaining <= 0:
 			u.Status.Candidates[i] = imageupdate.WithoutVerdict(c)
+		case next == 0 || remaining < next:
+			next = remaining
 		}
 	}
 	return next
+}
+
+func needsRetry(c candorv1alpha1.Candidate) bool {
+	if c.AdviceOnly { // the next search decides which build gets the day's scan
+		return false
+	}
+	return c.Verdict == candorv1alpha1.VerdictUnknown && len(imageupdate.Pairs(c)) > 0
 }

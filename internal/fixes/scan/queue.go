@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package imageupdate
+package scan
 
 import (
 	"cmp"
@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 const (
@@ -33,7 +34,7 @@ type Queue struct {
 
 type request struct {
 	key      types.NamespacedName
-	priority Priority
+	priority imageupdate.Priority
 	urgency  urgency.Group
 	// isRecheck is true if a pull request waits for the scan, and holds budget meanwhile.
 	isRecheck bool
@@ -50,11 +51,16 @@ func keyOf(u *candorv1alpha1.ImageUpdate) types.NamespacedName {
 
 func newRequest(u *candorv1alpha1.ImageUpdate, now time.Time) *request {
 	r := &request{
-		key: keyOf(u), priority: ScanPriority(u, now), urgency: ScanUrgency(u), isRecheck: isRecheckRequested(u), since: now, repeated: now,
+		key:       keyOf(u),
+		priority:  imageupdate.ScanPriority(u, now),
+		urgency:   imageupdate.ScanUrgency(u),
+		isRecheck: imageupdate.IsRecheckRequested(u),
+		since:     now,
+		repeated:  now,
 	}
 	if u.Spec.ClusterPolicy != "" {
 		for _, image := range Containers(u) {
-			r.sharedImages = append(r.sharedImages, Reference(image))
+			r.sharedImages = append(r.sharedImages, imageupdate.Reference(image))
 		}
 	}
 	return r
@@ -69,7 +75,7 @@ func NewQueue(updates []candorv1alpha1.ImageUpdate, now time.Time) *Queue {
 		if scan := u.Status.Scan; scan != nil && scan.StartTime.After(lastScans[u.Namespace]) {
 			lastScans[u.Namespace] = scan.StartTime.Time
 		}
-		if !u.Status.ScanRequestTime.IsZero() && !IsScanRunning(u) {
+		if !u.Status.ScanRequestTime.IsZero() && !imageupdate.IsScanRunning(u) {
 			r := newRequest(u, now)
 			r.since = u.Status.ScanRequestTime.Time
 			q.waiting[r.key] = r
@@ -171,7 +177,7 @@ func (r *request) mustFollow(running *request) bool {
 
 func (r *request) compare(other *request) int {
 	switch {
-	case r.priority != other.priority && max(r.priority, other.priority) == PriorityNewExploit:
+	case r.priority != other.priority && max(r.priority, other.priority) == imageupdate.PriorityNewExploit:
 		return cmp.Compare(other.priority, r.priority)
 	case r.isRecheck == other.isRecheck:
 		return cmp.Or(r.urgency.Compare(other.urgency), cmp.Compare(r.key.Namespace, other.key.Namespace), cmp.Compare(r.key.Name, other.key.Name))

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package imageupdate
+package scan
 
 import (
 	"fmt"
@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // backlog plays ImageUpdates that ask for slots in a random order, once a minute, while the manager restarts now and then.
@@ -53,7 +54,7 @@ func isUnscanned(u *candorv1alpha1.ImageUpdate) bool { return u.Status.Scan == n
 func (b *backlog) step() []candorv1alpha1.ImageUpdate {
 	b.now = b.now.Add(time.Minute)
 	for i := range b.updates {
-		if u := &b.updates[i]; IsScanRunning(u) && b.random.IntN(2) == 0 {
+		if u := &b.updates[i]; imageupdate.IsScanRunning(u) && b.random.IntN(2) == 0 {
 			u.Status.Scan.EndTime, u.Status.ScanRequestTime = metav1.NewTime(b.now), metav1.Time{}
 		}
 		if !isUnscanned(&b.updates[i]) {
@@ -63,13 +64,13 @@ func (b *backlog) step() []candorv1alpha1.ImageUpdate {
 	if b.random.IntN(4) == 0 {
 		b.queue = NewQueue(b.updates, b.now)
 	}
-	cached := b.list(IsScanRunning)
+	cached := b.list(imageupdate.IsScanRunning)
 	for _, i := range b.random.Perm(len(b.updates)) {
 		if u := &b.updates[i]; isUnscanned(u) && b.queue.Admit(u, cached, b.now) {
 			u.Status.Scan = &candorv1alpha1.CandidateScan{StartTime: metav1.NewTime(b.now)}
 		}
 	}
-	return b.list(IsScanRunning)
+	return b.list(imageupdate.IsScanRunning)
 }
 
 func TestTheMostUrgentImageIsScannedFirstInAnyOrderOfArrivalAndAcrossRestarts(t *testing.T) {
@@ -90,7 +91,7 @@ func TestTheMostUrgentImageIsScannedFirstInAnyOrderOfArrivalAndAcrossRestarts(t 
 				for _, u := range running {
 					competes := u.Namespace == waiting.Namespace || !busy.Has(waiting.Namespace)
 					if competes && u.Status.Scan.StartTime.Time.Equal(b.now) {
-						g.Expect(ScanUrgency(&u).Compare(ScanUrgency(&waiting))).To(BeNumerically("<=", 0), "seed %d", seed)
+						g.Expect(imageupdate.ScanUrgency(&u).Compare(imageupdate.ScanUrgency(&waiting))).To(BeNumerically("<=", 0), "seed %d", seed)
 					}
 				}
 			}
@@ -132,12 +133,12 @@ func TestARecheckComesFirstUnlessItsRequestExpires(t *testing.T) {
 
 func TestOnlyNamespacesThatShareResultsWaitForTheScanOfTheSameImage(t *testing.T) {
 	for clusterPolicy, isAdmitted := range map[string]bool{"": true, "platform": false} {
-		u := runningTag("1.0.0", "1.0.1")
+		u := newUpdate()
 		u.Spec.ClusterPolicy = clusterPolicy
 		scanning := *u
 		scanning.Namespace = "other"
-		q := NewQueue(nil, buildTime)
-		NewWithT(t).Expect([]bool{q.Admit(u, []candorv1alpha1.ImageUpdate{scanning}, buildTime), q.IsEmpty()}).To(HaveEach(isAdmitted))
+		q := NewQueue(nil, start)
+		NewWithT(t).Expect([]bool{q.Admit(u, []candorv1alpha1.ImageUpdate{scanning}, start), q.IsEmpty()}).To(HaveEach(isAdmitted))
 	}
 }
 
@@ -148,4 +149,13 @@ func TestANamespaceUsesItsScanOutOfTurnForItsMostUrgentImage(t *testing.T) {
 	b.add(2, "CRITICAL", false)
 	urgent := b.add(1, "HIGH", false)
 	NewWithT(t).Expect(NewQueue(b.updates, b.now).Next(nil, b.now)[0]).To(Equal(keyOf(urgent)))
+}
+
+func TestANewExploitIsScannedBeforeAnOldOne(t *testing.T) {
+	b := newBacklog(0)
+	b.add(0, "CRITICAL", true)
+	u := b.add(0, "LOW", true)
+	u.Spec.Urgency.ExploitedDate = b.now.Format(time.DateOnly)
+
+	NewWithT(t).Expect(b.queue.Admit(u, nil, b.now)).To(BeTrue())
 }

@@ -6,30 +6,32 @@ package imageupdate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
-	"strings"
 	"time"
 
+	lru "k8s.io/apimachinery/pkg/util/cache"
 	toolscache "k8s.io/client-go/tools/cache"
-	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 const (
-	jobKind = "Job"
 	// imagesTTL is how long the list of a namespace's images is cached.
 	imagesTTL           = time.Minute
 	maxCachedNamespaces = 64
 )
+
+// runningImages finds the other images that run in an ImageUpdate's namespace.
+type runningImages struct {
+	*Sources
+	releases releases
+	// cache maps namespaces to the []reportedImage in their reports.
+	cache *lru.LRUExpireCache
+}
 
 // reportedImage is an image that a container in the namespace had when it was scanned.
 type reportedImage struct {
@@ -37,9 +39,9 @@ type reportedImage struct {
 	image   candorv1alpha1.Artifact
 }
 
-// proposeRunningImage proposes a newer tag that already runs in the namespace. It needs neither the registry nor a scan.
-func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope) error {
-	images, err := r.listImages(ctx, u)
+// propose proposes a newer tag that already runs in the namespace. It needs neither the registry nor a scan.
+func (r runningImages) propose(ctx context.Context, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope) error {
+	images, err := r.listReported(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -77,7 +79,9 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 }
 
 // readWorkloadReport returns the workload that runs an image, and the image's report. The report is nil if the image no longer runs.
-func (r *Reconciler) readWorkloadReport(ctx context.Context, u *candorv1alpha1.ImageUpdate, other reportedImage) (reader.Ref, *findings.Report, error) {
+func (r runningImages) readWorkloadReport(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, other reportedImage,
+) (reader.Ref, *findings.Report, error) {
 	subject := other.subject
 	workload, exists, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, subject.Namespace, reader.Ref{Kind: subject.Kind, Name: subject.Name})
 	if !exists {
@@ -88,9 +92,26 @@ func (r *Reconciler) readWorkloadReport(ctx context.Context, u *candorv1alpha1.I
 	return workload, report, err
 }
 
-func (r *Reconciler) listImages(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]reportedImage, error) {
+// list returns the images that run in u's namespace. A rescan deletes their reports for a while, so open Findings count too.
+func (r runningImages) list(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]candorv1alpha1.Artifact, error) {
+	reported, reportsErr := r.listReported(ctx, u)
+	updates, updatesErr := r.releases.listAll(ctx, u.Namespace)
+
+	var images []candorv1alpha1.Artifact
+	for _, report := range reported {
+		images = append(images, report.image)
+	}
+	for _, other := range updates {
+		if len(other.Spec.Containers) > 0 {
+			images = append(images, other.Spec.Image)
+		}
+	}
+	return images, errors.Join(reportsErr, updatesErr)
+}
+
+func (r runningImages) listReported(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]reportedImage, error) {
 	key := findings.Identity{Provider: imageupdate.ProviderOf(u), Namespace: u.Namespace}
-	if cached, isCached := r.images.Get(key); isCached {
+	if cached, isCached := r.cache.Get(key); isCached {
 		return cached.([]reportedImage), nil
 	}
 	objects, err := r.Cluster.List(ctx, r.reportType(u), toolscache.NamespaceIndex, u.Namespace)
@@ -106,33 +127,6 @@ func (r *Reconciler) listImages(ctx context.Context, u *candorv1alpha1.ImageUpda
 		}
 	}
 	slices.SortFunc(images, func(a, b reportedImage) int { return cmp.Compare(a.subject.Name, b.subject.Name) })
-	r.images.Add(key, images, imagesTTL)
+	r.cache.Add(key, images, imagesTTL)
 	return images, nil
-}
-
-// watchScanReports enqueues an ImageUpdate when a report about its Job arrives, and all of them once the reports have been listed.
-func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-	r.lifetime = ctx
-	r.slots.enqueue = func(request reconcile.Request) { lifecycle.AddRanked(queue, request, slotRank) }
-
-	enqueue := func(options ...client.ListOption) {
-		for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, options...) {
-			queue.Add(request)
-		}
-	}
-	r.Cluster.AddReportHandler(func(reportType findings.ReportType, report *pool.Report) {
-		if reportType.Scanner == nil {
-			return
-		}
-		if subjects := report.Subjects(); len(subjects) > 0 && strings.HasPrefix(subjects[0].Name, imageupdate.JobPrefix) {
-			enqueue(client.MatchingFields{indexScanning: report.GetNamespace()})
-		}
-	})
-	r.Cluster.AddStateHandler(func(provider string, _ crdgate.State) {
-		if reportType, _ := r.Cluster.ReportTypes.ByProvider(provider); reportType.Scanner != nil {
-			enqueue()
-		}
-	})
-	r.Exploits.AddEventHandler(func() { enqueue() })
-	return nil
 }

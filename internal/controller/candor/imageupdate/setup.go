@@ -1,0 +1,123 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/fixes/scan"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
+)
+
+// SetupWithManager registers the imageupdate controller.
+func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	r.assemble()
+
+	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
+	}
+	updatesOf := func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
+	}
+	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
+	err := errors.Join(
+		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
+		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
+			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
+			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
+			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
+			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
+			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releases.updatesNextTo),
+				builder.WithPredicates(affectsRelease)).
+			WatchesRawSource(source.Func(r.watchScanReports)).
+			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
+				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,
+			})))
+	if err != nil {
+		return fmt.Errorf("setting up the imageupdate controller: %w", err)
+	}
+	return nil
+}
+
+// assemble builds the Reconciler's parts from its exported fields.
+func (r *Reconciler) assemble() {
+	sources := &r.Sources
+	newCache := func(size int) *lru.LRUExpireCache { return lru.NewLRUExpireCacheWithClock(size, r.Clock) }
+
+	r.origins = newCache(maxCachedOrigins)
+	r.owners = newCache(maxCachedOrigins)
+
+	r.workloads = workloadReader{sources}
+	r.releases = releases{client: r.Client}
+	r.running = runningImages{Sources: sources, releases: r.releases, cache: newCache(maxCachedNamespaces)}
+	r.registries = registries{client: r.Registry, secrets: r.Secrets, workloads: r.workloads}
+	r.inspector = inspector{registries: r.registries, platforms: r.Platforms, clock: r.Clock, obstacles: newCache(maxCachedOrigins)}
+	r.judge = judge{Sources: sources, releases: r.releases}
+
+	apis := map[string]apiScanner{}
+	for provider, runner := range r.ScanAPIs {
+		apis[provider] = apiScanner{Sources: sources, registries: r.registries, workers: &r.workers, runner: runner}
+	}
+	r.scans = &scans{
+		slots:     &scanSlots{client: r.Client, clock: r.Clock, workers: &r.workers},
+		results:   resultReader{Sources: sources, workloads: r.workloads, releases: r.releases, cache: scan.NewCache()},
+		inspector: r.inspector,
+		scanners:  scanners{apis: apis, jobs: jobScanner{Sources: sources, workloads: r.workloads}},
+		judge:     r.judge,
+		retries:   scan.NewRetries(),
+		releases:  r.releases,
+		platforms: r.Platforms,
+		metrics:   r.Metrics,
+		clock:     r.Clock,
+	}
+}
+
+// watchScanReports enqueues an ImageUpdate when a report about its Job arrives, and all of them once the reports have been listed.
+func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	r.workers = workers{lifetime: ctx, queue: queue}
+
+	enqueue := func(options ...client.ListOption) {
+		for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, options...) {
+			queue.Add(request)
+		}
+	}
+	r.Cluster.AddReportHandler(func(reportType findings.ReportType, report *pool.Report) {
+		if reportType.Scanner == nil {
+			return
+		}
+		if subjects := report.Subjects(); len(subjects) > 0 && strings.HasPrefix(subjects[0].Name, scan.JobPrefix) {
+			enqueue(client.MatchingFields{indexScanning: report.GetNamespace()})
+		}
+	})
+	r.Cluster.AddStateHandler(func(provider string, _ crdgate.State) {
+		if reportType, _ := r.Cluster.ReportTypes.ByProvider(provider); reportType.Scanner != nil {
+			enqueue()
+		}
+	})
+	r.Exploits.AddEventHandler(func() { enqueue() })
+	return nil
+}

@@ -1,0 +1,39 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// CurrentContainer is the name of the container for the running image.
+const CurrentContainer = "current"
+
+// Pair names the containers for two images that a verdict compares.
+type Pair struct{ Current, Candidate string }
+
+// Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan.
+func Pairs(c candorv1alpha1.Candidate) []Pair {
+	if c.MissingPlatforms != "" || IsUnpublished(&c) || IsUnavailable(c) || slices.ContainsFunc(c.Companions, isUnpublished) {
+		return nil
+	}
+	pairs, others := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
+	if c.Chart != nil {
+		pairs, others = nil, c.Chart.Images
+	}
+	for _, change := range others {
+		pairs = append(pairs, Pair{ContainerForImage(change.From), ContainerForImage(change.To)})
+	}
+	return pairs
+}
+
+// ContainerForImage returns the name of the container for a companion or an image of a chart.
+func ContainerForImage(image candorv1alpha1.Artifact) string {
+	return "image-" + Hash(Reference(image))[:8]
+}
+
+// ContainerFor returns the name of the container for a candidate.
+func ContainerFor(c candorv1alpha1.Candidate) string { return "candidate-" + Hash(c.Digest)[:8] }
