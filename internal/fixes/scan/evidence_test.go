@@ -105,3 +105,11 @@ func TestAVerdictHasTheTimeOfItsOldestResultAndTheFirstFailure(t *testing.T) {
 		NewWithT(t).Expect(c).To(And(HaveField("Message", test.want), HaveField("ScanTime.Time", start)))
 	}
 }
+
+func TestEachRemovedIDMayBeNewWhileTheWorkloadHasNoReport(t *testing.T) {
+	later := found("a")
+	later.started = start
+
+	isCandidateOutdated, _ := findOutdated(found(), later, nil)
+	NewWithT(t).Expect(isCandidateOutdated).To(BeTrue())
+}

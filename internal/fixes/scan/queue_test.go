@@ -159,3 +159,12 @@ func TestANewExploitIsScannedBeforeAnOldOne(t *testing.T) {
 
 	NewWithT(t).Expect(b.queue.Admit(u, nil, b.now)).To(BeTrue())
 }
+
+func TestARequestThatLeavesGivesUpItsPlace(t *testing.T) {
+	b := newBacklog(0)
+	urgent := b.add(0, "CRITICAL", false)
+	routine := b.add(0, "LOW", false)
+
+	b.queue.Leave(urgent)
+	NewWithT(t).Expect(b.queue.Next(nil, b.now)).To(ConsistOf(keyOf(routine)))
+}

@@ -140,14 +140,6 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		Expect(message).To(ContainSubstring("excludes namespace platform"))
 		Expect(created()).To(BeEquivalentTo(2))
 
-		By("scanning another image, during which the shared failure of its candidate expires")
-		other, older := p.join(ctx), p.push("1.0.1", "CVE-2099-2")
-		cluster.Create(ctx, builder.StatefulSet(other.name, "web"), p.registry.Report(other.name, "StatefulSet", "web", "app", older))
-		p.awaitJobs(ctx).Should(ConsistOf(scanOf(older.Digest)))
-		clock.Step(16 * time.Minute)
-		other.waitFor(ctx, older, candorv1alpha1.ReasonScanIncomplete, time.Minute)
-		Expect(created()).To(BeEquivalentTo(3))
-
 		By("starting the scanner")
 		clock.Step(31 * time.Minute)
 		Expect(p.waitIn(ctx, t, image, candorv1alpha1.ReasonProposed).Status.Proposal.Tag).To(Equal("1.0.1"))

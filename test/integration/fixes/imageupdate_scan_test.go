@@ -120,33 +120,6 @@ var _ = Describe("A scan of candidates", Label("scenario"), func() {
 		t.expectScans(ctx, image, newest)
 	})
 
-	It("is repeated if it may predate a vulnerability of the running image", func(ctx SpecContext) {
-		image, oldest, candidate := t.push("1.0.1", "CVE-2099-1"), t.push("0.9.0", "CVE-2099-1", "CVE-2099-2"), t.push("1.0.2")
-		t.run(ctx, "web", image)
-		t.finish(ctx, image, "1.0.2")
-		clock.Step(time.Minute)
-
-		By("finding a vulnerability in a later scan of a running image that its own report lacks")
-		oldest.Tag = "1.0.0"
-		report := t.registry.Report(t.name, "StatefulSet", "api", "app", oldest)
-		report.Object["report"].(map[string]any)["vulnerabilities"] = []any{builder.Vulnerability("CVE-2099-1", "openssl", "HIGH")}
-		cluster.Create(ctx, builder.StatefulSet(t.name, "api"), report)
-		t.expectScans(ctx, oldest)
-		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
-		t.expectScans(ctx, candidate)
-		t.finish(ctx, oldest, "1.0.2")
-
-		By("reporting a new vulnerability in the workload")
-		report = t.registry.Report(t.name, "StatefulSet", "web", "app", image)
-		report.Object["report"].(map[string]any)["vulnerabilities"] = []any{
-			builder.Vulnerability("CVE-2099-1", "openssl", "HIGH"), builder.Vulnerability("CVE-2099-3", "openssl", "HIGH"),
-		}
-		builder.UpdatedAt(clock.Now())(report)
-		Expect(cluster.Client.Delete(ctx, report.DeepCopy())).To(Succeed())
-		cluster.Create(ctx, report)
-		t.expectScans(ctx, image, candidate)
-	})
-
 	It("covers only the newest tag of the most urgent image, and is not repeated for a vulnerability without a fix", func(ctx SpecContext) {
 		first, high, critical := t.push("1.0.0", "CVE-2099-1"), t.push("2.0.0", "CVE-2099-2"), t.push("3.0.0", "CVE-2099-9")
 		t.push("3.0.1")

@@ -54,7 +54,7 @@ func (s *scans) scanCandidates(ctx context.Context, p *progress) (err error) {
 	return err
 }
 
-// advance advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
+// advance takes the next step of the scan, and reports whether all candidates have a current verdict. Each step is stored before the next
 // one starts: the requests before they are sent, and the verdicts before the results are released. A restart repeats no comparison.
 func (s *scans) advance(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
