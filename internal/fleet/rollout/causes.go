@@ -99,7 +99,8 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 			causes.failingSince[c.ID] = cmp.Or(t.causes.failingSince[c.ID], c.State.LastSeen)
 		}
 	}
-	t.listed, t.causes = listed, causes
+	t.listed = listed
+	t.causes = causes
 	return causes
 }
 
@@ -137,9 +138,11 @@ func reconsider(known cause, suspects []*suspect, heartbeat time.Time) cause {
 	case len(suspects) != 1, slices.Equal(known.suspectIDs, []string{suspects[0].ID}):
 		known.proposedID = ""
 	case suspects[0].ID != known.proposedID:
-		known.proposedID, known.proposedAt = suspects[0].ID, heartbeat
+		known.proposedID = suspects[0].ID
+		known.proposedAt = heartbeat
 	case heartbeat.Sub(known.proposedAt) >= fleetclient.ReportDelay:
-		known.suspectIDs, known.proposedID = []string{known.proposedID}, ""
+		known.suspectIDs = []string{known.proposedID}
+		known.proposedID = ""
 	}
 	return known
 }

@@ -84,8 +84,10 @@ func TestAnErrorIsAttributedToTheCollectorsOnlyPipeline(t *testing.T) {
 }
 
 func TestAnErrorIsAttributedToTheOnlyPipelineThatChanged(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
-	a, b := newSuspect("a", validFile), newSuspect("b", validFile)
+	g := NewWithT(t)
+	tracker := new(Tracker)
+	a := newSuspect("a", validFile)
+	b := newSuspect("b", validFile)
 	g.Expect(observe(tracker, 60*time.Minute, "", a, b)).To(BeEmpty())
 	a = editedAfter(a, 61*time.Minute)
 	g.Expect(observe(tracker, 62*time.Minute, vagueError, a, b)).To(BeEmpty(), "the error might refer to the previous contents")
@@ -98,7 +100,8 @@ func TestAnErrorIsAttributedToTheOnlyPipelineThatChanged(t *testing.T) {
 }
 
 func TestAnErrorDoesNotMoveToAnotherPipelineUntilTheCollectorHasPolled(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
+	g := NewWithT(t)
+	tracker := new(Tracker)
 	remaining := newSuspect("remaining", validFile)
 	g.Expect(observe(tracker, 60*time.Minute, unknownComponent, remaining, newSuspect("deleted", `local.fiel "a" { }`))).To(ConsistOf("deleted"))
 	g.Expect(observe(tracker, 62*time.Minute, unknownComponent, remaining)).To(BeEmpty())
@@ -140,12 +143,17 @@ func TestAnErrorThatIsListedBeforeItsPipelineIsAttributedAtOnce(t *testing.T) {
 }
 
 func TestAnErrorIsAttributedToAllPipelinesThatChangedJustBeforeIt(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
-	a, b, unchanged := newSuspect("a", validFile), newSuspect("b", validFile), newSuspect("unchanged", validFile)
+	g := NewWithT(t)
+	tracker := new(Tracker)
+	a := newSuspect("a", validFile)
+	b := newSuspect("b", validFile)
+	unchanged := newSuspect("unchanged", validFile)
 	g.Expect(observe(tracker, 60*time.Minute, "", a, b, unchanged)).To(BeEmpty())
 
-	a.Contents, b.Contents = `local.fiel "a" { }`, `local.fiel "b" { }`
-	a, b = editedAfter(a, 61*time.Minute), editedAfter(b, 61*time.Minute)
+	a.Contents = `local.fiel "a" { }`
+	b.Contents = `local.fiel "b" { }`
+	a = editedAfter(a, 61*time.Minute)
+	b = editedAfter(b, 61*time.Minute)
 	g.Expect(observe(tracker, 64*time.Minute, unknownComponent, a, b, unchanged)).To(ConsistOf("a", "b"))
 
 	a = editedAfter(newSuspect("a", validFile), 65*time.Minute)
@@ -154,8 +162,10 @@ func TestAnErrorIsAttributedToAllPipelinesThatChangedJustBeforeIt(t *testing.T) 
 }
 
 func TestAChangeIsNoEvidenceIfTheCollectorWasFailingWhenCandorStarted(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
-	a, b := newSuspect("a", validFile), newSuspect("b", validFile)
+	g := NewWithT(t)
+	tracker := new(Tracker)
+	a := newSuspect("a", validFile)
+	b := newSuspect("b", validFile)
 	g.Expect(observe(tracker, 60*time.Minute, failedPoll, a, b)).To(BeEmpty())
 	g.Expect(observe(tracker, 64*time.Minute, vagueError, a, editedAfter(b, 61*time.Minute))).To(BeEmpty())
 }

@@ -189,8 +189,11 @@ func (t *tally) result() *fleetmanagementv1alpha1.PipelineCollectors {
 		Errors: t.own.mostFrequent(), UnattributedErrors: t.others.mostFrequent(),
 	}
 	if applying := t.applying + t.obscured; t.applied+applying+t.failed+t.unattributed > 0 {
-		counts.Applied, counts.Applying, counts.Unhealthy = new(t.applied), &applying, new(t.unhealthy)
-		counts.Failed, counts.Unattributed = new(t.failed), new(t.unattributed)
+		counts.Applied = new(t.applied)
+		counts.Applying = &applying
+		counts.Unhealthy = new(t.unhealthy)
+		counts.Failed = new(t.failed)
+		counts.Unattributed = new(t.unattributed)
 	}
 	return counts
 }
@@ -207,7 +210,8 @@ func (e errorCounts) add(c *fleetclient.Collector, suspects int32) {
 	key := errortext.WithoutPositions(c.State.ConfigError)
 	group := e[key]
 	if group.Collectors == 0 || c.ID < group.ExampleCollectorID {
-		group.Message, group.ExampleCollectorID = c.State.ConfigError, c.ID
+		group.Message = c.State.ConfigError
+		group.ExampleCollectorID = c.ID
 	}
 	if group.Collectors == 0 || suspects < group.Suspects {
 		group.Suspects = suspects

@@ -55,7 +55,8 @@ func (r *rejection) addStopped(c *fleetclient.Collector) {
 	after := later(c.CreatedAt, stoppedAt.Add(-silence))
 
 	if r.stoppedID == "" || cmp.Or(after.Compare(r.replaceableAfter), cmp.Compare(r.stoppedID, c.ID)) > 0 {
-		r.stoppedID, r.replaceableAfter = c.ID, after
+		r.stoppedID = c.ID
+		r.replaceableAfter = after
 	}
 }
 

@@ -21,7 +21,8 @@ const failedPoll = "unavailable: 502 Bad Gateway"
 // countAt counts the collectors of the first of two pipelines, which no error message can tell apart.
 func countAt(tracker *Tracker, after time.Duration, stored *fleetmanagementv1alpha1.PipelineCollectors, collectors ...fleetclient.Collector,
 ) *fleetmanagementv1alpha1.PipelineCollectors {
-	pipelines, listed := []fleetclient.Pipeline{newSuspect("1", validFile), newSuspect("2", validFile)}, changedAt.Add(after)
+	pipelines := []fleetclient.Pipeline{newSuspect("1", validFile), newSuspect("2", validFile)}
+	listed := changedAt.Add(after)
 	causes := tracker.Causes(listed, slices.Values(pipelines), slices.Values(collectors))
 	return Count(pipelines[0], slices.Values(collectors), listed, causes, stored)
 }
@@ -63,7 +64,8 @@ func TestAStoredRejectionEndsOnlyWithEvidence(t *testing.T) {
 		"it reports another error":            {all{fails("a", "out of memory")}, "ErrorsUnattributed", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, stored := NewWithT(t), newCounts(0, 0, 1, 0)
+			g := NewWithT(t)
+			stored := newCounts(0, 0, 1, 0)
 			stored.Errors = []fleetmanagementv1alpha1.PipelineError{{Message: vagueError, Collectors: 1, ExampleCollectorID: "a"}}
 
 			counts := countAt(new(Tracker), time.Hour, &stored, test.collectors...)
@@ -81,14 +83,17 @@ func TestAStoredRejectionEndsOnlyWithEvidence(t *testing.T) {
 }
 
 func TestAnErrorThatAFailedPollReplacesEarlyIsStillReported(t *testing.T) {
-	g, tracker, only := NewWithT(t), new(Tracker), newSuspect("only", validFile)
+	g := NewWithT(t)
+	tracker := new(Tracker)
+	only := newSuspect("only", validFile)
 	g.Expect(observe(tracker, time.Minute, vagueError, only)).To(BeEmpty())
 	g.Expect(observe(tracker, 3*time.Minute, failedPoll, only)).To(ConsistOf("only"))
 	g.Expect(observe(tracker, 9*time.Minute, failedPoll, editedAfter(only, 4*time.Minute))).To(BeEmpty(), "the error is older than the fix")
 }
 
 func TestAFailedPollIsARejectionOnlyIfItOutlastsLaterPolls(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
+	g := NewWithT(t)
+	tracker := new(Tracker)
 	report := func(after time.Duration) fleetclient.Collector { return newCollector("a", "FAILED", failedPoll, after) }
 
 	g.Expect(HasErrors(countAt(tracker, time.Hour, nil, report(time.Hour)))).To(BeFalse())
@@ -100,14 +105,16 @@ func TestAFailedPollIsARejectionOnlyIfItOutlastsLaterPolls(t *testing.T) {
 }
 
 func TestTheUsualFailedPollsOfALargeFleetDoNotKeepAnUnattributedError(t *testing.T) {
-	g, stored := NewWithT(t), newCounts(199, 0, 0, 1)
+	g := NewWithT(t)
+	stored := newCounts(199, 0, 0, 1)
 	stored.UnattributedErrors = []fleetmanagementv1alpha1.PipelineError{{Message: vagueError, Collectors: 1, ExampleCollectorID: "0"}}
 	countWithFailedPoll := func(failing int) *fleetmanagementv1alpha1.PipelineCollectors {
 		var collectors []fleetclient.Collector
 		for i := range 200 {
 			collectors = append(collectors, newCollector(fmt.Sprint(i), "APPLIED", "", time.Hour))
 		}
-		collectors[failing].State.Config, collectors[failing].State.ConfigError = "FAILED", failedPoll
+		collectors[failing].State.Config = "FAILED"
+		collectors[failing].State.ConfigError = failedPoll
 		return countAt(new(Tracker), time.Hour, &stored, collectors...)
 	}
 
@@ -125,7 +132,8 @@ func TestAFailedPollAtStartupIsNoRejectionOfAPipelineWithoutATimestamp(t *testin
 }
 
 func TestATenantDoesNotReadAnErrorWithSeveralSuspects(t *testing.T) {
-	g, tracker := NewWithT(t), new(Tracker)
+	g := NewWithT(t)
+	tracker := new(Tracker)
 	rejecting := newCollector("a", "FAILED", "open /hunter2: permission denied", 3*time.Minute)
 	countAt(tracker, 0, nil, newCollector("a", "APPLIED", "", 0))
 	counts := countAt(tracker, 3*time.Minute, nil, rejecting)

@@ -76,28 +76,36 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	}
 	switch {
 	case len(c.Errors) > 0:
-		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonCollectorsFailed, describeFailed(c)
+		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
+		condition.Message = describeFailed(c)
 	case c.Matched == 0:
-		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonNoMatch, "No active collector matches the pipeline. Check spec.matchers and spec.configType."
+		condition.Reason = fleetmanagementv1alpha1.ReasonNoMatch
+		condition.Message = "No active collector matches the pipeline. Check spec.matchers and spec.configType."
 	case polling == 0:
-		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = fmt.Sprintf("No matching collector has contacted Fleet Management for %.0f minutes. Check that the collectors are running.", silence.Minutes())
 	case c.Applied == nil:
-		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = "No collector has reported whether it is running the pipeline. " + stateRequirements
 	case c.Lost > (polling+c.Lost)/lossDivisor:
-		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = fmt.Sprintf("%d of %d collectors have stopped contacting Fleet Management since the pipeline changed. "+
 			"Check whether the pipeline has stopped them, for example by exhausting their memory.", c.Lost, c.Matched)
 	case isTolerated(polling-*c.Applied, polling):
-		condition.Status, condition.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonApplied
+		condition.Status = metav1.ConditionTrue
+		condition.Reason = fleetmanagementv1alpha1.ReasonApplied
 		condition.Message = describeApplied(c)
 	case isTolerated(waiting, reporting):
-		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = fmt.Sprintf("%d of %d collectors are running the pipeline, and %d do not report their state. %s",
 			*c.Applied, c.Matched, polling-reporting, stateRequirements)
 	case *c.Unattributed > *c.Applying:
-		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonErrorsUnattributed
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonErrorsUnattributed
 		condition.Message = describeUnattributed(c)
 	default:
 		condition.Reason = fleetmanagementv1alpha1.ReasonApplying

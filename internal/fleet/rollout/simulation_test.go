@@ -140,7 +140,8 @@ func (s *simulation) act() {
 	case n < 13:
 		s.commitSome(nil)
 	case n < 16:
-		s.tracker, s.disturbed = new(rollout.Tracker), s.clock.Now()
+		s.tracker = new(rollout.Tracker)
+		s.disturbed = s.clock.Now()
 	case n < 24 && c.isRunning:
 		s.server.FailNextPoll(c.id)
 		c.hasFailedPoll = true
