@@ -36,11 +36,13 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 		lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionApplied)
 		return
 	}
+
+	applied := rollout.Condition(counts)
 	if hasTenants {
-		rollout.HideForeignErrors(counts, nil)
+		rollout.HideForeignErrors(counts, &applied)
 	}
 
-	applied, last := rollout.Condition(counts), meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied)
+	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied)
 	if last != nil && last.Reason == applied.Reason && last.ObservedGeneration == p.Generation && !rollout.Differ(stored, counts) {
 		return
 	}

@@ -21,6 +21,8 @@ type Causes struct {
 	byCollector map[string]cause
 	// failingSince has the heartbeat since which each collector has reported only failed polls.
 	failingSince map[string]time.Time
+	// pipelines includes the disabled ones.
+	pipelines []*suspect
 }
 
 type cause struct {
@@ -59,6 +61,18 @@ func (causes Causes) isStuck(c *fleetclient.Collector) bool {
 	return isFailing && c.State.LastSeen.Sub(since) >= silence
 }
 
+// isSuperseded reports whether the stopped collector c would get another configuration now: one of its pipelines has changed since it
+// stopped, or a suspect no longer selects it.
+func (causes Causes) isSuperseded(c *fleetclient.Collector) bool {
+	selecting := filter(causes.pipelines, func(s *suspect) bool { return isSelected(c, s.ConfigType, s.matchers) })
+
+	isChanged := func(s *suspect) bool { return s.UpdatedAt.After(stopTime(c)) }
+	isWithdrawn := func(id string) bool {
+		return !slices.ContainsFunc(selecting, func(s *suspect) bool { return s.ID == id })
+	}
+	return slices.ContainsFunc(selecting, isChanged) || slices.ContainsFunc(causes.byCollector[c.ID].suspectIDs, isWithdrawn)
+}
+
 // Tracker attributes the errors of collectors to pipelines. A collector reports one error for all of its pipelines, and Alloy's errors
 // rarely name a pipeline. The zero value is ready to use. A Tracker is safe for concurrent use.
 type Tracker struct {
@@ -75,13 +89,16 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 	if !listed.After(t.listed) {
 		return t.causes
 	}
-	var enabled []*suspect
+
+	var all []*suspect
 	for p := range pipelines {
-		if matchers, err := matcher.ParseAll(p.Matchers); err == nil && p.Enabled {
-			enabled = append(enabled, &suspect{Pipeline: p, matchers: matchers})
+		if matchers, err := matcher.ParseAll(p.Matchers); err == nil {
+			all = append(all, &suspect{Pipeline: p, matchers: matchers})
 		}
 	}
-	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}}
+	enabled := filter(all, func(s *suspect) bool { return s.Enabled })
+
+	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}, pipelines: all}
 	for c := range collectors {
 		last, hadFailed := t.causes.byCollector[c.ID]
 		switch {

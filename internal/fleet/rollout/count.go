@@ -34,7 +34,7 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 
 	last := ptr.Deref(stored, fleetmanagementv1alpha1.PipelineCollectors{})
 	t := tally{
-		pipeline: pipeline, causes: causes, rejections: newRejections(last.Errors),
+		pipeline: pipeline, causes: causes, rejections: newRejections(last.Errors), otherRejections: newRejections(last.UnattributedErrors),
 		own: errorCounts{}, others: errorCounts{}, stuckErrors: errorCounts{},
 	}
 	for c := range collectors {
@@ -45,20 +45,23 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		c.State.ConfigError = causes.errorSince(&c, changed)
 		state := stateOf(&c, changed, listed)
 		t.rejections.observe(&c, state, changed)
+		t.observeOthers(&c, state, changed)
 		t.add(&c, state)
 	}
 
 	t.keepOwnErrors()
-	t.keepOtherErrors(last)
+	t.keepObscuredErrors(last)
 	t.reportStuck()
+	t.keepAwaitedErrors()
 	return t.result()
 }
 
 // tally counts the collectors of one pipeline.
 type tally struct {
-	pipeline   fleetclient.Pipeline
-	causes     Causes
-	rejections rejections
+	pipeline fleetclient.Pipeline
+	causes   Causes
+	// rejections has the stored errors of the pipeline, and otherRejections the unattributed ones.
+	rejections, otherRejections rejections
 
 	matched, applied, applying, failed, unattributed, unhealthy, silent int32
 	// stopped and started count the collectors that did so after the pipeline's last change.
@@ -71,6 +74,17 @@ type tally struct {
 	obscured, stuck int32
 	obscuredIDs     []string
 	stuckErrors     errorCounts
+}
+
+// observeOthers records whether c owes a result for an unattributed error. Any of its pipelines can be the cause, so a change to any of
+// them releases a stopped collector. Otherwise, the error of a retired collector would outlive its fix.
+func (t *tally) observeOthers(c *fleetclient.Collector, s state, changed time.Time) {
+	if len(t.otherRejections) == 0 || c.State.Config == fleetclient.ConfigApplied {
+		return
+	}
+	if s != inactive || !t.causes.isSuperseded(c) {
+		t.otherRejections.observe(c, s, changed)
+	}
 }
 
 func (t *tally) add(c *fleetclient.Collector, s state) {
@@ -147,8 +161,8 @@ func (t *tally) keepOwnErrors() {
 	t.failed += t.takeObscured(expected - t.failed)
 }
 
-// keepOtherErrors keeps the stored unattributed errors that failed polls have replaced.
-func (t *tally) keepOtherErrors(stored fleetmanagementv1alpha1.PipelineCollectors) {
+// keepObscuredErrors keeps the stored unattributed errors that failed polls have replaced.
+func (t *tally) keepObscuredErrors(stored fleetmanagementv1alpha1.PipelineCollectors) {
 	// In a large fleet, some polls have always just failed. They must not keep an error forever.
 	hasObscuredExample := slices.ContainsFunc(stored.UnattributedErrors, func(e fleetmanagementv1alpha1.PipelineError) bool {
 		return slices.Contains(t.obscuredIDs, e.ExampleCollectorID)
@@ -164,6 +178,23 @@ func (t *tally) keepOtherErrors(stored fleetmanagementv1alpha1.PipelineCollector
 	}
 	for _, e := range stored.UnattributedErrors {
 		t.others[errortext.WithoutPositions(e.Message)] = e
+	}
+}
+
+// keepAwaitedErrors keeps the stored unattributed errors whose collectors have stopped or are starting.
+func (t *tally) keepAwaitedErrors() {
+	reported := t.others.mostFrequent()
+	for _, r := range t.otherRejections {
+		kept := r.withAwaitedExample()
+		isReported := slices.ContainsFunc(reported, func(e fleetmanagementv1alpha1.PipelineError) bool {
+			return r.isContinuedBy(e) || e.ExampleCollectorID == kept.ExampleCollectorID
+		})
+		if isReported || !r.awaitsCollector(t.newest) {
+			continue
+		}
+
+		kept.Collectors = max(r.stopped, 1)
+		t.others[kept.ExampleCollectorID] = kept // all hidden errors have the same message
 	}
 }
 
@@ -223,7 +254,8 @@ func (e errorCounts) add(c *fleetclient.Collector, suspects int32) {
 func (e errorCounts) mostFrequent() []fleetmanagementv1alpha1.PipelineError {
 	all := slices.SortedFunc(maps.Values(e), func(a, b fleetmanagementv1alpha1.PipelineError) int {
 		return cmp.Or(cmp.Compare(b.Collectors, a.Collectors),
-			cmp.Compare(errortext.WithoutPositions(a.Message), errortext.WithoutPositions(b.Message)))
+			cmp.Compare(errortext.WithoutPositions(a.Message), errortext.WithoutPositions(b.Message)),
+			cmp.Compare(a.ExampleCollectorID, b.ExampleCollectorID))
 	})
 	return all[:min(len(all), maxErrors)]
 }

@@ -17,7 +17,9 @@ type rejection struct {
 	fleetmanagementv1alpha1.PipelineError
 	// isExampleAwaited is true if the example collector is active but has no new result.
 	isExampleAwaited bool
-	// stoppedID is a collector that stopped with the error. A collector that was registered after replaceableAfter takes its place.
+	// stopped counts the collectors that stopped with the error.
+	stopped int32
+	// stoppedID is one of them. A collector that was registered after replaceableAfter takes its place.
 	stoppedID        string
 	replaceableAfter time.Time
 }
@@ -50,14 +52,19 @@ func (all rejections) observe(c *fleetclient.Collector, s state, changed time.Ti
 
 // addStopped keeps the stopped collector that is the last to be replaced.
 func (r *rejection) addStopped(c *fleetclient.Collector) {
+	r.stopped++
+
 	// In a rolling update, the new Pod starts before the old one stops.
-	stoppedAt := cmp.Or(c.State.LastSeen, c.MarkedInactiveAt)
-	after := later(c.CreatedAt, stoppedAt.Add(-silence))
+	after := later(c.CreatedAt, stopTime(c).Add(-silence))
 
 	if r.stoppedID == "" || cmp.Or(after.Compare(r.replaceableAfter), cmp.Compare(r.stoppedID, c.ID)) > 0 {
 		r.stoppedID = c.ID
 		r.replaceableAfter = after
 	}
+}
+
+func stopTime(c *fleetclient.Collector) time.Time {
+	return cmp.Or(c.State.LastSeen, c.MarkedInactiveAt)
 }
 
 // awaitsCollector reports whether a collector with the error has neither a new result nor a replacement. newest is the latest time at

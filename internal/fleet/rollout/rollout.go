@@ -77,7 +77,11 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	switch {
 	case len(c.Errors) > 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
-		condition.Message = describeFailed(c)
+		condition.Message = describeFailed(c) + quoteMostFrequent(c.Errors)
+	case awaitsRejecters(c):
+		condition.Status = metav1.ConditionUnknown
+		condition.Reason = fleetmanagementv1alpha1.ReasonErrorsUnattributed
+		condition.Message = describeUnattributed(c) + quoteMostFrequent(c.UnattributedErrors)
 	case c.Matched == 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonNoMatch
 		condition.Message = "No active collector matches the pipeline. Check spec.matchers and spec.configType."
@@ -106,12 +110,21 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	case *c.Unattributed > *c.Applying:
 		condition.Status = metav1.ConditionUnknown
 		condition.Reason = fleetmanagementv1alpha1.ReasonErrorsUnattributed
-		condition.Message = describeUnattributed(c)
+		condition.Message = describeUnattributed(c) + quoteMostFrequent(c.UnattributedErrors)
 	default:
 		condition.Reason = fleetmanagementv1alpha1.ReasonApplying
 		condition.Message = fmt.Sprintf("%d of %d collectors have not loaded the pipeline yet.", *c.Applying, c.Matched)
 	}
 	return condition
+}
+
+// awaitsRejecters reports whether all collectors with unattributed errors have stopped or are starting, and are too many to tolerate.
+func awaitsRejecters(c *fleetmanagementv1alpha1.PipelineCollectors) bool {
+	var awaited int32
+	for _, e := range c.UnattributedErrors {
+		awaited += e.Collectors
+	}
+	return ptr.Deref(c.Unattributed, 0) == 0 && !isTolerated(awaited, c.Matched+awaited)
 }
 
 func describeApplied(c *fleetmanagementv1alpha1.PipelineCollectors) string {
@@ -133,21 +146,24 @@ func describeFailed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
 	}
 
 	if failed := ptr.Deref(c.Failed, 0); failed > 0 {
-		return fmt.Sprintf("%d of %d collectors rejected %s. %s", failed, c.Matched, rejected, describeError(first))
+		return fmt.Sprintf("%d of %d collectors rejected %s.", failed, c.Matched, rejected)
 	}
-	return fmt.Sprintf("Collector %q has reported no new result since it rejected %s. %s", first.ExampleCollectorID, rejected, describeError(first))
+	return fmt.Sprintf("Collector %q has reported no new result since it rejected %s.", first.ExampleCollectorID, rejected)
 }
 
 func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
-	return fmt.Sprintf("%d of %d collectors rejected their configuration, possibly because of another pipeline. %s",
-		ptr.Deref(c.Unattributed, 0), c.Matched, describeError(c.UnattributedErrors[0]))
+	const rejected = "configuration, possibly because of another pipeline."
+	if unattributed := ptr.Deref(c.Unattributed, 0); unattributed > 0 {
+		return fmt.Sprintf("%d of %d collectors rejected their %s", unattributed, c.Matched, rejected)
+	}
+
+	example := c.UnattributedErrors[0].ExampleCollectorID
+	return fmt.Sprintf("Collector %q has reported no new result since it rejected its %s", example, rejected)
 }
 
-func describeError(e fleetmanagementv1alpha1.PipelineError) string {
-	if strings.HasPrefix(e.Message, hiddenError) {
-		return e.Message
-	}
-	return "The most frequent error is: " + e.Message
+// quoteMostFrequent returns a sentence to append to a message.
+func quoteMostFrequent(errors []fleetmanagementv1alpha1.PipelineError) string {
+	return " The most frequent error is: " + errors[0].Message
 }
 
 // hiddenError and the name of a field replace the text of an error that a tenant must not read.
@@ -171,9 +187,9 @@ func HideForeignErrors(c *fleetmanagementv1alpha1.PipelineCollectors, applied *m
 	switch {
 	case applied == nil:
 	case applied.Reason == fleetmanagementv1alpha1.ReasonErrorsUnattributed && len(c.UnattributedErrors) > 0:
-		applied.Message = describeUnattributed(c)
-	case applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed && len(c.Errors) > 0:
-		applied.Message = describeFailed(c)
+		applied.Message = describeUnattributed(c) + " " + c.UnattributedErrors[0].Message
+	case applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed && len(c.Errors) > 0 && c.Errors[0].Suspects > 0:
+		applied.Message = describeFailed(c) + " " + c.Errors[0].Message
 	}
 }
 
