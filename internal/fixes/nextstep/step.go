@@ -109,6 +109,8 @@ func (s Step) IsAdvice() bool { return s.advice != "" }
 
 func (s Step) needsUser() bool { return s.State == Blocked || s.State == NeedsPerson }
 
+func (s Step) isUnderWay() bool { return s.PullRequest != "" || s.AwaitsRollout }
+
 func conditionOf(u *candorv1alpha1.ImageUpdate, conditionType string) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(u.Status.Conditions, conditionType), metav1.Condition{})
 }

@@ -76,6 +76,7 @@ func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 	}
 
 	return slices.Concat(
+		describeChartEdit(s, u.Status.Origin),
 		describeFurtherAdvice(u, s),
 		describeAge(s.Candidate),
 		describeLeft(s.Candidate),
@@ -101,11 +102,10 @@ func describeFurtherAdvice(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 		return nil
 	}
 
-	isUnderWay := s.PullRequest != "" || s.AwaitsRollout
 	switch {
-	case isUnderWay && advice.Action == candorv1alpha1.AdviceChangeResource: // the pull request makes that change
+	case s.isUnderWay() && advice.Action == candorv1alpha1.AdviceChangeResource: // the pull request makes that change
 		return nil
-	case s.needsUser() && !isUnderWay:
+	case s.needsUser() && !s.isUnderWay():
 		return say(RoleAction, quote(advice.Message))
 	default:
 		return say(RoleDetail, quote(advice.Message))

@@ -18,7 +18,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
-	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
@@ -205,31 +204,11 @@ func printUpdate(w io.Writer, u *triage.Update, now time.Time) {
 		heading += ": " + step.Summary + " " + u.Declined
 	}
 	lines := []string{heading, step.State.Label() + ": " + step.Describe(now)}
-	needsUser := step.State == nextstep.NeedsPerson || step.State == nextstep.Blocked
-	if c := step.Candidate; needsUser && step.PullRequest == "" && c != nil && c.Chart != nil {
-		lines = append(lines, fmt.Sprintf("To update the chart, set %s to %s.", describeVersionField(u.Origin, c.Chart), c.Chart.Version))
-	}
 	if u.Origin != nil {
 		lines = append(lines, "Origin: "+describeOrigin(u.Origin))
 	}
 	for _, line := range lines {
 		printLine(w, "%s", line)
-	}
-}
-
-// describeVersionField names the place that has a chart's version. o can be nil.
-func describeVersionField(o *candorv1alpha1.Origin, chart *candorv1alpha1.ChartUpdate) string {
-	if o == nil || o.Chart != chart.Name {
-		return "the version of " + chart.Name + " in Git (dependencies in Chart.yaml, helmCharts in kustomization.yaml, or the release)"
-	}
-	resource := o.Kind + " " + o.Namespace + "/" + o.Name
-	switch {
-	case o.Kind == "Application":
-		return "targetRevision of the chart's source in " + resource
-	case strings.HasPrefix(chart.Repository, "oci://"):
-		return "spec.chart.spec.version of " + resource + " (with an OCIRepository, ref.tag in that resource or in spec.chart.spec)"
-	default:
-		return "spec.chart.spec.version of " + resource
 	}
 }
 

@@ -72,7 +72,8 @@ func (m Message) groupUpdates() [][]Update {
 	var groups [][]Update
 	positions := map[[4]string]int{}
 	for _, u := range m.Updates {
-		key := [4]string{path.Join(u.Image.Registry, u.Image.Repository), u.Step.Summary, string(u.Step.State), u.Step.Describe(m.Time)}
+		printable := u.Step.Sentences(m.Time).Without(nextstep.RoleBackground)
+		key := [4]string{path.Join(u.Image.Registry, u.Image.Repository), u.Step.Summary, string(u.Step.State), printable.String()}
 		if i, isKnown := positions[key]; isKnown {
 			groups[i] = append(groups[i], u)
 			continue
