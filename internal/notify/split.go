@@ -22,7 +22,7 @@ type division struct {
 }
 
 // Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news, the steps or the image updates.
-// It returns nil if m cannot be divided.
+// If one long step is left, the result is its short form. Split returns nil if m can be neither divided nor shortened.
 func (m Message) Split() []Message {
 	var first, second Message
 	switch {
@@ -43,6 +43,10 @@ func (m Message) Split() []Message {
 		m.pending = nil
 	case len(m.Updates) > 1:
 		first, second = m.splitUpdates()
+	case m.CanShorten():
+		m.IsShortened = true
+		m.Key = hash(m.Key, "shortened")
+		return []Message{m}
 	default:
 		return nil
 	}

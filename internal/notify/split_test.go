@@ -8,11 +8,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/support/bodies"
@@ -95,4 +98,38 @@ func TestADividedDigestWithEventsKeepsItsSteps(t *testing.T) {
 		steps, events = steps+len(part.Steps), events+len(part.pending)
 	}
 	g.Expect([]int{steps, events}).To(HaveEach(2))
+}
+
+func TestAStepThatIsTooLongForDiscordIsShortened(t *testing.T) {
+	const url = "https://git.example.com/shop/deployments/pull/7"
+	now := time.Unix(1_800_000_000, 0)
+	filler := strings.Repeat("A cause. ", 105)
+
+	u := newProposal("web", now.Add(-time.Hour))
+	list := updateMessages(newUpdateTarget("Slack", now), []candorv1alpha1.ImageUpdate{u}, now)[0]
+
+	u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceChangeResource, Message: "The advice. " + filler}
+	u.Status.Conditions = []metav1.Condition{{Type: "PullRequest", Reason: "RenderFailed", Message: filler + "The remedy."}}
+	step := nextstep.Of(&u)
+	step.PullRequest = url
+	list.Updates[0].Step = step
+
+	digest := list
+	digest.Kind = sinkformat.KindDigest
+	digest.Updates = nil
+	digest.Digest = &sinkformat.Digest{}
+	digest.Steps = []sinkformat.Todo{{Update: &step}}
+
+	g := NewWithT(t)
+	for _, whole := range []Message{list, digest} {
+		parts := splitUntil(whole, func(m Message) bool { return utf8.RuneCountInString(bodies.Slack(m.Message).Text) <= 2000 })
+		g.Expect(parts).To(HaveLen(1))
+
+		short := parts[0]
+		for _, text := range []string{"The advice.", "The remedy.", "<" + url + ">", "This message is shortened."} {
+			g.Expect(bodies.Slack(short.Message).Text).To(ContainSubstring(text))
+		}
+		g.Expect(short.Key).NotTo(Equal(whole.Key))
+		g.Expect(short.Split()).To(BeEmpty())
+	}
 }

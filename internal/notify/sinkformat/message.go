@@ -68,6 +68,8 @@ type Message struct {
 	Steps    []Todo
 	// EarlierSteps is the number of steps that other parts of a divided message have before these.
 	EarlierSteps int
+	// IsShortened is true if the sink has rejected the message, which cannot be divided. See CanShorten.
+	IsShortened bool
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
 	Advice map[types.UID]nextstep.Sentences
 }

@@ -38,7 +38,12 @@ type slackText struct {
 	Verbatim bool `json:"verbatim,omitempty"`
 }
 
-func (m Message) slackBody() slackMessage { return renderChat(m, newSlackMessage) }
+func (m Message) slackBody() slackMessage {
+	if m.IsShortened {
+		return m.shortSlackBody()
+	}
+	return renderChat(m, newSlackMessage)
+}
 
 func newSlackMessage(chat chatMessage) slackMessage {
 	title := escapeSlack(chat.title, maxSlackHeader)
