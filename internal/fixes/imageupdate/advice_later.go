@@ -43,6 +43,8 @@ func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool 
 	switch offer := u.Status.Offer(); {
 	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
 		return false
+	case c.BeyondScope && u.Status.PullRequest.Declines(c): // beside an offer, DescribeDeclinedFix names the fix for an exploit
+		return offer == nil && c.Verdict.IsGain() && removedBy(c).Exploited > 0
 	case c.Verdict.IsGain():
 		return offer == nil || removesMoreUrgent(c, offer) || removedBy(c).Total > removedBy(offer).Total
 	default: // several versions of a chart can set one tag
@@ -130,6 +132,8 @@ func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) st
 		return c.Message
 	case !c.BeyondScope:
 		return "Candor prefers another version for the chart's other images, and updates a release with one version at a time."
+	case u.Status.PullRequest.Declines(c):
+		return DescribeDecline(u.Status.PullRequest, c)
 	case IsOtherMajor(u, c.Version()):
 		return "Read its release notes first, because it is a major update, which Candor never proposes."
 	case !isWithin(u, c, candorv1alpha1.UpdateScopeMinor):

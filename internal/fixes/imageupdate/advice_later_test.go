@@ -170,3 +170,17 @@ func TestAnImageWithoutABetterChartGetsATrueStep(t *testing.T) {
 		})
 	}
 }
+
+func TestARolledBackReleaseIsNamedOnlyAsTheFixForAnExploit(t *testing.T) {
+	const (
+		rolledBack = "pullRequest: {declinedTags: [1.1.0]}, candidates: [{tag: 1.1.0, beyondScope: true"
+		fix        = ", verdict: Better, removed: {total: 1, exploited: 1, top: [{id: KEV1}]}, added: {}, remaining: {}}]"
+	)
+	checkStatuses(t, DescribeLaterRelease, []example{
+		{BeEmpty(), rolledBack + "}]"},
+		{BeEmpty(), rolledBack + ", " + removesOne + "}]"},
+		{HavePrefix("Also consider the tag 1.2.0"), rolledBack + "}, {tag: 1.2.0, beyondScope: true}]"},
+		{ContainSubstring("reverted the pull request for 1.1.0"), rolledBack + fix},
+		{BeEmpty(), rolledBack + fix + ", proposal: {tag: 1.0.1}"},
+	})
+}
