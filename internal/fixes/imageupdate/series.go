@@ -13,7 +13,7 @@ import (
 // A series is a minor version with its patches. Its last release stands for it, and shows by its build date whether it is still maintained.
 
 const (
-	// maxSeriesLag is how much older than the image in use the last release of a maintained series can be. Most publishers build monthly.
+	// maxSeriesLag is how much older than the latest build the last release of a maintained series can be. Most publishers build monthly.
 	maxSeriesLag = 45 * 24 * time.Hour
 	// maxNearSeries is the number of series beyond the scope among which Candor looks for a maintained one. Each date costs pulls.
 	maxNearSeries = 5
@@ -21,7 +21,7 @@ const (
 	maxEndedTags = 10
 )
 
-// hasEnded reports whether the tag c was built well before the running image or an update within the scope, and a later release exists.
+// hasEnded reports whether the tag c was built well before the latest known build of its repository, and a later release exists.
 // A scan that has shown a gain outweighs the dates.
 func hasEnded(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate) bool {
 	dates := datesOf(c)
@@ -33,7 +33,7 @@ func hasEnded(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate
 	hasSuccessor := false
 	for i := range candidates {
 		other := &candidates[i]
-		if built := datesOf(other).CandidateTime; other.Verdict.IsGain() && !other.BeyondScope && built.After(latest) {
+		if built := datesOf(other).CandidateTime; built.After(latest) {
 			latest = built.Time
 		}
 		if IsSmallerStep(c, other) && !IsFarOlder(*other) {
@@ -41,6 +41,39 @@ func hasEnded(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate
 		}
 	}
 	return hasSuccessor && latest.Sub(dates.CandidateTime.Time) > maxSeriesLag
+}
+
+// NextToDate returns the index of the candidate whose build date the advice needs next, or -1. That is the LaterRelease, and then the
+// newest release, which shows whether the publisher has moved on. A date costs pulls, so a recent LaterRelease needs no comparison.
+func NextToDate(u *candorv1alpha1.ImageUpdate, now time.Time) int {
+	later := LaterRelease(u)
+	if later == nil || !lacksScan(later) {
+		return -1
+	}
+
+	next := later
+	if built := datesOf(later).CandidateTime; !built.IsZero() && now.Sub(built.Time) > maxSeriesLag {
+		next = findNewest(later, u.Status.Candidates)
+	}
+	if next.BuildDates != nil || !lacksScan(next) {
+		return -1
+	}
+	return slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == next.Tag })
+}
+
+func lacksScan(c *candorv1alpha1.Candidate) bool {
+	return c.Verdict == "" || c.Verdict == candorv1alpha1.VerdictSkipped
+}
+
+// findNewest returns c or the highest release after it. It omits stray old tags, and those that the registry does not serve.
+func findNewest(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
+	newest := c
+	for i := range candidates {
+		if other := &candidates[i]; IsSmallerStep(newest, other) && !IsFarOlder(*other) && !IsUnavailable(*other) {
+			newest = other
+		}
+	}
+	return newest
 }
 
 // DropEndedSeries moves the releases beyond the scope whose series has ended from the candidates to endedTags, and reports whether there

@@ -17,6 +17,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+var searchDay = time.Date(2026, time.August, 20, 0, 0, 0, 0, time.UTC)
+
 // buildTimes maps the tags of a repository to the times of their builds.
 type buildTimes map[string]metav1.Time
 
@@ -26,7 +28,7 @@ func parseBuildTimes(text string) buildTimes {
 	for word := range strings.FieldsSeq(text) {
 		tag, age, _ := strings.Cut(word, ":")
 		days, _ := strconv.Atoi(age)
-		times[tag] = metav1.NewTime(time.Date(2026, time.August, 20-days, 0, 0, 0, 0, time.UTC))
+		times[tag] = metav1.NewTime(searchDay.AddDate(0, 0, -days))
 	}
 	return times
 }
@@ -61,11 +63,11 @@ func (b buildTimes) nameLaterRelease(u *candorv1alpha1.ImageUpdate, scope candor
 	for {
 		DropEndedSeries(&u.Status)
 		b.search(u, scope)
-		later := LaterRelease(u)
-		if later.BuildDates != nil && !hasEnded(later, u.Status.Candidates) {
-			return later.Tag, reads
+		next := NextToDate(u, searchDay)
+		if next < 0 {
+			return LaterRelease(u).Tag, reads
 		}
-		b.date(u, later)
+		b.date(u, &u.Status.Candidates[next])
 		reads++
 	}
 }
@@ -77,15 +79,18 @@ func TestTheNamedReleaseIsFromTheNearestMaintainedSeries(t *testing.T) {
 		scope           candorv1alpha1.UpdateScope
 		reads           int
 	}{
-		"all are maintained":      {"2.0.0:300 2.0.9:10 2.1.4:12 2.2.1:10", "2.1.4", "Patch", 1},
-		"a lag of 45 days":        {"2.0.0:300 2.0.9:10 2.1.4:55 2.2.1:10", "2.1.4", "Patch", 1},
-		"a lag of 46 days":        {"2.0.0:300 2.0.9:10 2.1.4:56 2.2.1:10 2.3.0:5", "2.2.1", "Patch", 2},
-		"an odd major version":    {"4.1.0:300 4.6.0:10 5.0.0:500 5.1.0:450 5.2.0:400 6.3.0:10 8.0.0:5", "6.3.0", "Minor", 3},
-		"long-term support":       {"12.04:10 12.10:900 13.04:800 13.10:700 14.04:10 14.10:400 16.04:10", "14.04", "Patch", 5},
-		"too many ended series":   {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.6.0:94 1.7.0:9 1.8.0:5", "1.8.0", "Patch", 6},
-		"five ended and a major":  {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.8.0:5 2.0.0:5", "1.8.0", "Patch", 6},
-		"a backport is the last":  {"1.0.0:300 1.0.1:1 1.1.0:100", "1.1.0", "Patch", 1},
-		"an unmaintained own one": {"1.0.0:300 1.1.0:200 1.2.0:5", "1.1.0", "Patch", 1},
+		"all are maintained":        {"2.0.0:300 2.0.9:10 2.1.4:12 2.2.1:10", "2.1.4", "Patch", 1},
+		"a lag of 45 days":          {"2.0.0:300 2.0.9:10 2.1.4:55 2.2.1:10", "2.1.4", "Patch", 2},
+		"a lag of 46 days":          {"2.0.0:300 2.0.9:10 2.1.4:56 2.2.1:10 2.3.0:5", "2.2.1", "Patch", 2},
+		"an odd major version":      {"4.1.0:300 4.6.0:10 5.0.0:500 5.1.0:450 5.2.0:400 6.3.0:10 8.0.0:5", "6.3.0", "Minor", 3},
+		"long-term support":         {"12.04:10 12.10:900 13.04:800 13.10:700 14.04:10 14.10:400 16.04:10", "14.04", "Patch", 5},
+		"too many ended series":     {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.6.0:94 1.7.0:9 1.8.0:5", "1.8.0", "Patch", 6},
+		"five ended and a major":    {"1.0.0:10 1.1.0:99 1.2.0:98 1.3.0:97 1.4.0:96 1.5.0:95 1.8.0:5 2.0.0:5", "1.8.0", "Patch", 6},
+		"a backport is the last":    {"1.0.0:300 1.0.1:1 1.1.0:100", "1.1.0", "Patch", 1},
+		"an unmaintained own one":   {"1.0.0:300 1.1.0:200 1.2.0:5", "1.2.0", "Patch", 2},
+		"several after the own one": {"1.0.0:300 1.0.5:250 1.1.0:240 1.2.0:140 1.3.0:20 1.4.0:5", "1.3.0", "Patch", 4},
+		"a dormant repository":      {"1.0.0:300 1.1.0:200 1.2.0:190", "1.1.0", "Patch", 2},
+		"a stray highest tag":       {"1.0.0:300 1.1.0:200 1.2.0:5 9.0.0:900", "1.2.0", "Patch", 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			times := parseBuildTimes(test.releases)

@@ -55,8 +55,8 @@ func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
 	return nil
 }
 
-// dateLaterRelease reads the build date of the tag that the advice would name, and continues with the next series if that one has ended.
-// A date costs pulls, so Candor reads it only for that tag, and only once. While the registry cannot be read, the advice names the tag anyway.
+// dateLaterRelease reads the build dates for the tag that the advice would name, and continues with the next series if that one has ended.
+// A date costs pulls, so Candor reads each only once. While the registry cannot be read, the advice names the tag anyway.
 func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
 	u := p.u
 	for imageupdate.IsJudged(u) && !imageupdate.IsScanRunning(u) && imageupdate.KindOf(u) == candorv1alpha1.SearchTags {
@@ -69,18 +69,15 @@ func (r *Reconciler) dateLaterRelease(ctx context.Context, p *progress) error {
 			continue
 		}
 
-		later := imageupdate.LaterRelease(u)
-		if later == nil || later.BuildDates != nil {
-			return nil
-		}
-		if isUnscanned := later.Verdict == "" || later.Verdict == candorv1alpha1.VerdictSkipped; !isUnscanned {
+		next := imageupdate.NextToDate(u, r.Clock.Now())
+		if next < 0 {
 			return nil
 		}
 		if _, isDelayed := r.inspector.findObstacle(u, p.settings); isDelayed {
 			return nil
 		}
 
-		due := []int{slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == later.Tag })}
+		due := []int{next}
 		if err := r.inspector.inspect(ctx, u, p.settings, due, scan.ContainersFor(u, due)); err != nil {
 			_, err = r.inspector.recordObstacle(u, p.settings, err)
 			return err
