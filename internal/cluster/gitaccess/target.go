@@ -6,9 +6,11 @@ package gitaccess
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/origins"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -29,6 +31,8 @@ type Target struct {
 	URL string
 	// downstream has the links of an origin that deploys an artifact, another repository or another branch, which may be built from this one.
 	downstream []render.Resource
+	// Pin is set if the origin is pinned to a tag or commit. It has a remedy for an image that Repo does not set.
+	Pin *origin.Problem
 	// Refusal, if set, forbids a new pull request. The other fields then only serve the pull request that is open.
 	Refusal *fault.Fault
 }
@@ -110,6 +114,10 @@ func (s *Session) listedTarget(d origins.Deployment) Target {
 	}
 	git := d.Origin.Git
 	repo := pullrequest.ListedRepository(s.Settings, git.Repository.URL())
+	if repo == nil && deploysReleaseTag(d.Origin, s.Update.Spec.Image) { // allowing the repository would not help
+		recorded.Refusal = s.refuse(origin.Pinned(d.Origin.Ref, "targetRevision", git.Branch))
+		return recorded
+	}
 	if repo == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonRepositoryNotAllowed, s.PollInterval,
 			"%s deploys from %.300s, which %s does not list. %s",
@@ -117,6 +125,12 @@ func (s *Session) listedTarget(d origins.Deployment) Target {
 		return recorded
 	}
 	return Target{Deployment: d, Repo: repo, branch: git.Branch, URL: repo.Host + "/" + git.Repository.Path}
+}
+
+// deploysReleaseTag reports whether an Application's revision is the image's version. Its spec does not distinguish a tag from a branch.
+func deploysReleaseTag(o *origin.Origin, image candorv1alpha1.Artifact) bool {
+	isSame := strings.TrimPrefix(o.Git.Branch, "v") == strings.TrimPrefix(image.Tag, "v")
+	return o.Kind == origin.KindApplication && isSame && imageupdate.IsVersioned(image.Tag)
 }
 
 // namedTarget returns the target under a SignalPolicy. It is always the base branch of gitOpsRepo, from which a team may promote changes to
@@ -161,6 +175,7 @@ func (s *Session) namedTarget(d origins.Deployment) Target {
 	case reason == candorv1alpha1.ReasonOriginNotConfirmed:
 		isRefused = !namesValue
 	case reason == candorv1alpha1.ReasonSourcePinned:
+		t.Pin = o.Problem
 		isRefused = isInRepository && !namesValue
 	}
 

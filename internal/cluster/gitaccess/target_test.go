@@ -31,6 +31,7 @@ func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
 		"another repository":              {repository: "shop/rendered", isDownstream: true},
 		"a commit":                        {problem: pinned, isRefused: true},
 		"a commit and a named value":      {problem: pinned, yamlPath: "tag"},
+		"a commit of another repository":  {problem: pinned, repository: "up/web"},
 		"Kargo":                           {problem: kargo, branch: "stage/prod", isRefused: true},
 		"a named value in Kargo's input":  {problem: kargo, branch: "stage/prod", yamlPath: "tag"},
 		"a named value in Kargo's output": {problem: kargo, branch: "main", yamlPath: "tag", isRefused: true},
@@ -46,6 +47,7 @@ func TestHowAnOriginLimitsANamedRepository(t *testing.T) {
 
 		NewWithT(t).Expect(target.Refusal != nil).To(Equal(c.isRefused), name)
 		NewWithT(t).Expect(target.downstream != nil).To(Equal(c.isDownstream), name)
+		NewWithT(t).Expect(target.Pin != nil).To(Equal(c.problem == pinned), name)
 	}
 }
 
@@ -76,5 +78,22 @@ func TestAPromotionNamesTheOfferedVersion(t *testing.T) {
 		s := Session{Client: &Client{}, Request: Request{Update: u}}
 
 		NewWithT(t).Expect(s.refuse(&origin.Problem{Reason: candorv1alpha1.ReasonPromotionRequired})).To(MatchError(ContainSubstring(want)))
+	}
+}
+
+func TestAnApplicationAtAReleaseTagNeedsNoAccessToItsRepository(t *testing.T) {
+	for revision, want := range map[string]string{
+		"v1.2.3": `Application argocd/web is pinned to "v1.2.3" in targetRevision`,
+		"main":   "does not list",
+	} {
+		u := &candorv1alpha1.ImageUpdate{}
+		u.Spec.Image.Tag = "1.2.3"
+		s := Session{Client: &Client{}, Request: Request{Update: u, Settings: &imageupdate.Settings{Cluster: &candorv1alpha1.ClusterFixes{}}}}
+
+		target := s.listedTarget(origins.Deployment{Origin: &origin.Origin{
+			Ref: origin.Ref{Kind: origin.KindApplication, Namespace: "argocd", Name: "web"},
+			Git: origin.Git{Repository: origin.Repository{Host: "git.invalid", Path: "up/web"}, Branch: revision},
+		}})
+		NewWithT(t).Expect(target.Refusal).To(MatchError(ContainSubstring(want)))
 	}
 }

@@ -4,6 +4,7 @@
 package manifest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -108,6 +109,9 @@ func (e *experiment) searchRoots(ctx context.Context, q Query, isForChart bool) 
 	if err != nil && len(bases) == 0 {
 		values := slices.DeleteFunc(slices.Clone(v.listed), func(file string) bool { return !strings.Contains(file, "values") && !slices.Contains(v.named, file) })
 		return nil, &onlyValues{error: err, files: values}
+	}
+	if hasOtherLayout(err) && s.mayBeAtGitTag() {
+		return nil, cmp.Or(e.explainGitTag(ctx, v.listed, q), err)
 	}
 	for _, r := range roots {
 		if err := s.checkUnrendered(ctx, r); err != nil {
@@ -293,6 +297,12 @@ func (s *search) mayBeRemote(r root) bool {
 	deploysOthers := slices.ContainsFunc(r.Objects, func(o render.Object) bool { return o.Deploys != nil })
 	hasContainer := slices.ContainsFunc(s.query.Containers, func(c Container) bool { return s.yields(r, c) })
 	return len(r.Remote) > 0 && !hasContainer && !deploysOthers
+}
+
+// mayBeAtGitTag reports whether the image can come from another repository, because no root yields it and the user has named no value.
+func (s *search) mayBeAtGitTag() bool {
+	isYielded := slices.ContainsFunc(s.query.Containers, func(c Container) bool { return len(s.findYielding(c)) > 0 })
+	return !isYielded && !s.isForChart && s.query.YAMLPath == ""
 }
 
 // renderRelease renders a Source. Nothing names the release of a chart that is a base, so it tries the prefixes of a workload's name.

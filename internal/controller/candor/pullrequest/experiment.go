@@ -66,6 +66,9 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	if err := c.git.ExplainRendering(result, err); err != nil {
 		return edit{}, err
 	}
+	if pin := c.git.Target.Pin; pin != nil && result.Outcome == manifest.NotFound {
+		result.Message += " " + pin.Message
+	}
 	found, size := edit{Result: result}, editOverhead
 	for _, e := range result.Edits {
 		if !pullrequest.IsInPaths(q.Paths, e.File) {
