@@ -35,13 +35,16 @@ func parsePatches(patches []string) []string {
 	return changed
 }
 
+// fileSeparator starts each further file in the output of git diff.
+const fileSeparator = "\ndiff --git "
+
 // editHeader matches the lines before the hunks of a file that keeps its name and its mode.
 var editHeader = regexp.MustCompile(`^.*\nindex .*\n--- .*\n\+\+\+ .*\n`)
 
 // parseDiff is like parsePatches for the output of git diff.
 func parseDiff(diff string) []string {
 	var patches []string
-	for file := range strings.SplitSeq(diff, "\ndiff --git ") {
+	for file := range strings.SplitSeq(diff, fileSeparator) {
 		patches = append(patches, editHeader.ReplaceAllString(file, ""))
 	}
 	return parsePatches(patches)

@@ -88,6 +88,31 @@ func TestContractWithGitea(t *testing.T) {
 	g.Expect(s.Writes()).To(Equal(11))
 }
 
+func TestGiteaListsNoChangeOfTheBaseBranchWhileItUpdatesABranch(t *testing.T) {
+	g := NewWithT(t)
+	s := gitea.Start(t, "127.0.0.1:0")
+	u := s.CreateRepository(t, "deploy", map[string]string{valuesPath: oldValues})
+	r := connect(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Token: s.Token})
+
+	u.CreateBranch("fix")
+	u.Commit("fix", map[string]string{valuesPath: newValues})
+	opened, err := r.CreatePullRequest(t.Context(), forge.NewPullRequest{Base: "main", Branch: "fix", Title: "Update"})
+	g.Expect(err).NotTo(HaveOccurred())
+
+	u.Commit("main", map[string]string{"notes.txt": "Another change"})
+	u.UpdateBranch(opened.Number)
+	updated, err := r.GetPullRequest(t.Context(), opened.Number)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(updated.Commit).NotTo(Equal(opened.Commit))
+
+	var lines []string
+	g.Eventually(func() bool {
+		lines, err = r.ListChangedLines(t.Context(), updated)
+		return forge.IsTemporary(err)
+	}, 5*time.Minute, 100*time.Millisecond).Should(BeFalse())
+	g.Expect(lines, err).To(ConsistOf("-tag: 1.27.1", "+tag: 1.27.5"))
+}
+
 func TestContractWithGitHub(t *testing.T) {
 	s := gitserver.StartGitHub(t, newFiles())
 	s.OpenFromFork("candor/merged")

@@ -219,7 +219,33 @@ func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]stri
 	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d.diff", pull.Number), nil, &diff); err != nil {
 		return nil, err
 	}
+	if err := g.confirmDiff(ctx, pull.Number, diff.String()); err != nil {
+		return nil, err
+	}
 	return parseDiff(diff.String()), nil
+}
+
+// confirmDiff returns errDiffPending if a diff includes changes of the base branch. After an update of the branch, Gitea's diff starts at
+// the previous merge base until a background check has run, whereas its list of files is always current.
+func (g *gitea) confirmDiff(ctx context.Context, number int64, diff string) error {
+	var files []struct{ Changes int }
+	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/files?limit=%d", number, diffPageSize), nil, &files); err != nil {
+		return err
+	}
+	if len(files) >= diffPageSize { // such a pull request needs a review in any case
+		return nil
+	}
+
+	changes := 0
+	for _, file := range files {
+		changes += file.Changes
+	}
+
+	hasFurtherFiles := strings.Count("\n"+diff, fileSeparator) > len(files)
+	if hasFurtherFiles || len(parseDiff(diff)) > changes {
+		return errDiffPending
+	}
+	return nil
 }
 
 func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
