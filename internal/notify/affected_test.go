@@ -119,7 +119,7 @@ func TestTheDailySummaryNamesOutdatedExploitData(t *testing.T) {
 	} {
 		s := newDigestChannel(t, []string{backlog})
 		s.nextDigest()
-		s.Expect(s.lastText()).NotTo(ContainSubstring("Exploit data"))
+		s.Expect(s.bodies).To(BeEmpty())
 
 		s.target.ExploitOutages = outages
 		s.nextDigest()

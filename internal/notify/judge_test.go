@@ -202,7 +202,7 @@ func TestTheDigestHasTheDailyChanges(t *testing.T) {
 	s.Expect(s.bodies).To(HaveExactElements(match.Substrings("Digest for team-a", "2 occurrences in 2 containers", "was also found in 1 workload", "Deployment/api")))
 	s.Expect(s.writes).To(Equal(writes), "the daily message writes no Finding")
 	s.Expect(s.deliverAfter(day)).To(BeEmpty())
-	s.Expect(s.bodies).To(HaveLen(2))
+	s.Expect(s.bodies).To(HaveLen(1), "a day without changes has no digest")
 }
 
 func TestASecondRunAndARestartSendAndWriteNothing(t *testing.T) {

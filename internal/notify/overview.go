@@ -49,7 +49,8 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 	return true
 }
 
-// setProgress turns a daily message into a digest. It returns false if a Finding or the reports could not be read.
+// setProgress turns a daily message into a digest, or leaves it empty on a quiet day. It returns false if a Finding or the reports could
+// not be read.
 func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) bool {
 	if c.Scanner != nil && c.Scanner.IsStarting() {
 		return false
@@ -81,6 +82,12 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	}
 	c.addUndeployed(m)
 	c.addWarnings(m)
+
+	if m.IsQuietDay() {
+		m.Digest = nil
+		m.Overview = nil
+		m.Steps = nil
+	}
 	return true
 }
 

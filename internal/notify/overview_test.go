@@ -228,6 +228,27 @@ func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
 	}
 }
 
+func TestOpenFindingsAloneAreNoReasonForADigest(t *testing.T) {
+	s := newChannel(t, []string{backlog, "CVE-1 HIGH"})
+	s.target.DigestInterval = day
+	s.deliverAfter(day)
+	before := len(s.bodies)
+
+	s.finding("build").Spec.Source.Kind = "Job"
+	s.scan("build", backlog)
+	s.deliverAfter(time.Hour)
+	s.remove("build")
+	s.deliver()
+	s.deliverAfter(day)
+	s.deliverAfter(day)
+	s.Expect(s.bodies).To(HaveLen(before))
+
+	s.deliverAfter(time.Hour)
+	s.scan("api", backlog)
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(ContainSubstring("1 occurrence of 1 vulnerability no longer reported."))
+}
+
 func TestTheEndOfShortLivedWorkloadsIsNoReasonForADigest(t *testing.T) {
 	for name, test := range map[string]struct {
 		kind            string

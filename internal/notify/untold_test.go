@@ -101,7 +101,7 @@ func TestADigestAfterAnOutageNamesWhatHappenedMeanwhile(t *testing.T) {
 	s.nextDigest()
 	s.scan("api", backlog, "CVE-1 HIGH")
 	s.Expect(s.deliverAfter(3 * day)).To(Equal([]string{"CVE-1 New"}))
-	s.Expect(s.bodies).To(HaveLen(2))
+	s.Expect(s.bodies).To(HaveLen(1))
 }
 
 func TestAChangeThatADigestCannotSeeYetIsInTheNextOne(t *testing.T) {

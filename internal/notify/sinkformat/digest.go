@@ -57,8 +57,11 @@ type ExhaustedBudget struct {
 	candorv1alpha1.BudgetStatus
 }
 
-func (d *Digest) isEmpty() bool {
-	return d.Open == 0 && d.Stale == 0 && len(d.Changes) == 0 && d.Entries == EntryCounts{} && (d.LLMUsage == nil || d.LLMUsage.Calls == 0)
+func (d *Digest) isEmpty() bool { return d.Open == 0 && d.Stale == 0 && !d.hasChanges() }
+
+func (d *Digest) hasChanges() bool {
+	hasUsedLLM := d.LLMUsage != nil && d.LLMUsage.Calls > 0
+	return len(d.Changes) > 0 || d.Entries != EntryCounts{} || hasUsedLLM
 }
 
 func (b *ExhaustedBudget) describe() section {

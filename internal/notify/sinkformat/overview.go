@@ -127,16 +127,47 @@ type Todo struct {
 	Note string
 }
 
+// hasWaitingFix reports whether Candor has found a step that a person can take.
+func (t Todo) hasWaitingFix() bool {
+	if t.Update == nil {
+		return false
+	}
+
+	switch candorv1alpha1.AdviceAction(t.Update.Reason) {
+	case candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceAwaitFix: // these only restate the open vulnerabilities
+		return false
+	default:
+		return t.Update.State == nextstep.NeedsPerson || t.Update.State == nextstep.Blocked
+	}
+}
+
 // NamedExploits returns the exploited IDs that a summary names. It only counts the others.
 func (o *Overview) NamedExploits() []NewsID {
 	return o.Exploited.IDs[:min(len(o.Exploited.IDs), maxNewsIDs)]
 }
 
 func (o *Overview) isEmpty() bool {
-	hasGaps := o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero() || o.ExploitOutages.KEV != nil
-	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && !hasGaps
+	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && !o.hasGaps()
 }
 
-func (p Progress) isEmpty() bool {
-	return p.Open.occurrences+p.New.occurrences+p.Fixed.occurrences+p.Dropped.occurrences == 0
+func (o *Overview) hasGaps() bool {
+	return o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero() || o.ExploitOutages.KEV != nil
+}
+
+// IsQuietDay reports whether a digest for chat or email would only repeat the open problems. Its Digest and Overview must be set.
+func (m Message) IsQuietDay() bool {
+	o := m.Overview
+	hasChanges := len(m.News) > 0 || len(m.Events) > 0 || m.Digest.hasChanges()
+	hasProgress := o.Vulnerabilities.hasChanges() || o.Checks.hasChanges()
+	hasFix := o.PullRequests > 0 || o.Undeployed > 0 || slices.ContainsFunc(m.Steps, Todo.hasWaitingFix)
+	awaitsPerson := hasFix || len(o.Warnings) > 0 || m.Digest.Overdue > 0
+	mayMissNews := o.hasGaps() || o.Scans.IsUnknown || o.ExploitOutages.EPSS != nil || m.Digest.Stale > 0
+
+	return !hasChanges && !hasProgress && !awaitsPerson && !mayMissNews
+}
+
+func (p Progress) isEmpty() bool { return p.Open.occurrences == 0 && !p.hasChanges() }
+
+func (p Progress) hasChanges() bool {
+	return p.New.occurrences+p.Unsuppressed.occurrences+p.Fixed.occurrences+p.Dropped.occurrences > 0
 }
