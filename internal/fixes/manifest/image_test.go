@@ -336,6 +336,7 @@ func TestAnExperimentHasABudgetOfCPUTime(t *testing.T) {
 		"Chart.yaml": chartYAML, "values.yaml": "unused:\n" + strings.Repeat("- nginx:1.27.1\n", 50) + "used: nginx:OLD\n",
 		"templates/a.yaml": "{{ range 1000000 }}{{ end }}" + web("{{ .Values.used }}"),
 	})
+	repository.Renderer = rendertest.UncachedRenderer(t)
 	repository.Renderer.CPUTime = 200 * time.Millisecond
 	g.Expect(manifest.Propose(t.Context(), repository, newQuery())).To(HaveField("Err.Cause", render.TimeLimit))
 	g.Expect(repository.Renderer.Count()).To(BeNumerically("<", 50))

@@ -42,9 +42,17 @@ type Renderer struct {
 	CPUTime time.Duration
 	// ContainerMemory is the memory limit in bytes that the program shares with this process, or zero if there is none.
 	ContainerMemory int64
+	// Wrap, if set, intercepts each run of the program. Tests use it to render equal inputs only once.
+	Wrap func(Run) Run
 
 	count atomic.Int64
 }
+
+// Run performs a Task. All its further inputs come from answer.
+type Run func(task Task, answer Answer) (*Rendering, error)
+
+// Answer returns the file or the chart that a Message requests.
+type Answer func(Message) (Reply, error)
 
 // Request has the inputs of a rendering.
 type Request struct {
@@ -68,10 +76,19 @@ func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, err
 	ctx, cancel := context.WithTimeout(ctx, maxDuration)
 	defer cancel()
 	s := &session{Request: request, read: map[string]bool{}, archives: map[Chart][]byte{}}
-	rendering, err := r.run(ctx, s)
-	for errors.Is(err, errYielded) {
-		rendering, err = r.run(ctx, s)
+	task := Task{Source: request.Source, Versions: request.Versions, CPUTime: cmp.Or(r.CPUTime, MaxCPUTime)}
+	answer := func(message Message) (Reply, error) { return s.answer(ctx, message) }
+
+	run := func(task Task, answer Answer) (*Rendering, error) { return r.run(ctx, task, answer, &s.cpuTime) }
+	if r.Wrap != nil {
+		run = r.Wrap(run)
 	}
+
+	rendering, err := run(task, answer)
+	for errors.Is(err, errYielded) {
+		rendering, err = run(task, answer)
+	}
+
 	var refusal *Error
 	if errors.As(err, &refusal) {
 		refusal.Message, rendering = fault.OneLine(refusal.Message, maxMessage), &Rendering{}
@@ -86,8 +103,9 @@ func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, err
 	return rendering, err
 }
 
-// run starts the program once. It returns errYielded if the program had to end during a download, which the session then has.
-func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
+// run starts the program once, and adds its CPU time to used. It returns errYielded if the program had to end during a download, which
+// the session then has.
+func (r *Renderer) run(ctx context.Context, task Task, answer Answer, used *time.Duration) (*Rendering, error) {
 	program := r.Program
 	if program == "" {
 		executable, err := os.Executable()
@@ -118,15 +136,15 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting %s, which must be in the manager's directory: %w", ProgramName, err)
 	}
-	output, cpuTime := &io.LimitedReader{R: pipe, N: maxOutput}, cmp.Or(r.CPUTime, MaxCPUTime)
+	output := &io.LimitedReader{R: pipe, N: maxOutput}
 	stopWatching := watchMemory(command.Process, memory*9/8) // the program usually notices first
 	slot.stopProgram = sync.OnceFunc(func() {
 		_ = command.Process.Kill()
 		_ = command.Wait()
 	})
-	rendering, err := s.converse(ctx, slot, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
+	rendering, err := converse(task, answer, slot, json.NewEncoder(input), json.NewDecoder(output))
 	slot.stopProgram()
-	s.cpuTime += command.ProcessState.UserTime() + command.ProcessState.SystemTime()
+	*used += command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 	code := command.ProcessState.ExitCode()
 	if stopWatching() && !command.ProcessState.Exited() {
 		code = ExitMemoryLimit
@@ -140,7 +158,7 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		return nil, &Error{Cause: SizeLimit, Message: "The rendering has too many resources. Deploy the workload from a smaller directory."}
 	case code == ExitTimeLimit:
 		return nil, &Error{Cause: TimeLimit, Message: fmt.Sprintf(
-			"The rendering took more than %s of CPU time. Check the templates for endless loops.", cpuTime)}
+			"The rendering took more than %s of CPU time. Check the templates for endless loops.", task.CPUTime)}
 	case code == ExitMemoryLimit && memory < MaxMemory:
 		return nil, errNoMemory
 	case code == ExitMemoryLimit:
@@ -153,18 +171,9 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		"The renderer ended unexpectedly (%s). Check that kustomize build or helm template accepts the files.", command.ProcessState)}
 }
 
-// session answers the messages of the program. It keeps the downloads if the program must start again.
-type session struct {
-	Request
-	read     map[string]bool
-	charts   []Chart
-	archives map[Chart][]byte
-	cpuTime  time.Duration
-}
-
 // converse returns neither a Rendering nor an error if the program ends without a result.
-func (s *session) converse(ctx context.Context, slot *slot, input *json.Encoder, output *json.Decoder, cpuTime time.Duration) (*Rendering, error) {
-	var next any = Task{Source: s.Source, Versions: s.Versions, CPUTime: cpuTime}
+func converse(task Task, answer Answer, slot *slot, input *json.Encoder, output *json.Decoder) (*Rendering, error) {
+	var next any = task
 	for {
 		var message Message
 		if input.Encode(next) != nil {
@@ -182,7 +191,7 @@ func (s *session) converse(ctx context.Context, slot *slot, input *json.Encoder,
 		case message.Rendering != nil:
 			return message.Rendering, nil
 		}
-		hasYielded := slot.whileDownloading(func() { next, err = s.answer(ctx, message) })
+		hasYielded := slot.whileDownloading(func() { next, err = answer(message) })
 		if err != nil {
 			return nil, err
 		}
@@ -190,6 +199,15 @@ func (s *session) converse(ctx context.Context, slot *slot, input *json.Encoder,
 			return nil, errYielded
 		}
 	}
+}
+
+// session answers the messages of the program. It keeps the downloads if the program must start again.
+type session struct {
+	Request
+	read     map[string]bool
+	charts   []Chart
+	archives map[Chart][]byte
+	cpuTime  time.Duration
 }
 
 func (s *session) answer(ctx context.Context, message Message) (Reply, error) {

@@ -83,14 +83,14 @@ func TestBadSourcesGetACauseAndNoValues(t *testing.T) {
 		"a link to a parent": {files{"a/b": "-> .."}, render.Invalid, "nested too deeply"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := renderFiles(t, rendertest.Renderer(t), c.files)
+			_, err := renderFiles(t, rendertest.UncachedRenderer(t), c.files)
 			NewWithT(t).Expect(err).To(And(HaveField("Cause", c.cause), HaveField("Message", And(ContainSubstring(c.message), Not(ContainSubstring(password))))))
 		})
 	}
 }
 
 func TestALoopCostsOneRendering(t *testing.T) {
-	g, renderer := NewWithT(t), rendertest.Renderer(t)
+	g, renderer := NewWithT(t), rendertest.UncachedRenderer(t)
 	renderer.CPUTime = 300 * time.Millisecond
 	_, err := renderFiles(t, renderer, chartWith("{{ range 1000000000000 }}{{ end }}"))
 	g.Expect(err).To(HaveField("Cause", render.TimeLimit))
@@ -105,15 +105,15 @@ func TestTheProgramReadsNeitherTheNetworkNorTheDisk(t *testing.T) {
 	defer server.Close()
 	g.Expect(os.WriteFile(onDisk, []byte(pod), 0o600)).To(Succeed())
 
-	_, err := renderFiles(t, rendertest.Renderer(t), files{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: '" + server.URL + "'}]", "a.yaml": pod})
+	_, err := renderFiles(t, rendertest.UncachedRenderer(t), files{"kustomization.yaml": "resources: [a.yaml]\npatches: [{path: '" + server.URL + "'}]", "a.yaml": pod})
 	g.Expect(err).To(HaveField("Cause", render.RemoteBase))
 	for _, name := range []string{onDisk, "../.." + onDisk} {
-		_, err = renderFiles(t, rendertest.Renderer(t), files{"kustomization.yaml": "resources: ['" + name + "']"})
+		_, err = renderFiles(t, rendertest.UncachedRenderer(t), files{"kustomization.yaml": "resources: ['" + name + "']"})
 		g.Expect(err).To(HaveField("Cause", render.Invalid))
 	}
 	chart := chartWith(strings.Replace(pod, "name: web", `name: 'a{{ getHostByName "localhost" }}{{ (lookup "v1" "Secret" "a" "b").data }}'`, 1))
 	chart["values.schema.json"] = `{"$ref": "` + server.URL + `"}`
-	g.Expect(renderFiles(t, rendertest.Renderer(t), chart)).To(And(
+	g.Expect(renderFiles(t, rendertest.UncachedRenderer(t), chart)).To(And(
 		HaveField("Objects", ConsistOf(HaveField("Name", "a"))), HaveField("Omitted", ConsistOf("cluster lookups"))))
 	g.Expect(requests.Load()).To(BeZero())
 }
@@ -146,7 +146,7 @@ func TestAMissingProgramIsNotTheFaultOfTheSource(t *testing.T) {
 
 func TestOnlyNamesAndImagesLeaveTheProgram(t *testing.T) {
 	g := NewWithT(t)
-	rendering, err := renderFiles(t, rendertest.Renderer(t), chartWith(pod+"---\napiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"+
+	rendering, err := renderFiles(t, rendertest.UncachedRenderer(t), chartWith(pod+"---\napiVersion: v1\nkind: Secret\nmetadata: {name: db}\n"+
 		"stringData: {a: '{{ .Values.password }}:1.0.0'}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\n"+
 		"data: {url: 'admin:{{ .Values.password }}@db/?version=1.0.0'}\n"))
 	g.Expect(err).NotTo(HaveOccurred())
@@ -161,7 +161,7 @@ func TestAnArchiveIsRenderedWithValuesAndTheClusterVersion(t *testing.T) {
 	chart["values.schema.json"] = `{"properties": {"tag": {"type": "string"}, "password": {"maxLength": 3}}}`
 	remote := &render.Chart{Repository: "oci://example.com", Name: "web", Version: "1.0.0"}
 	renderWith := func(tag any, kubeVersion string) (*render.Rendering, error) {
-		return rendertest.Renderer(t).Render(t.Context(), render.Request{
+		return rendertest.UncachedRenderer(t).Render(t.Context(), render.Request{
 			Source: render.Source{Chart: remote, Namespace: "shop", Values: map[string]any{"tag": tag}, KubeVersion: kubeVersion},
 			Fetch:  func(context.Context, render.Chart) ([]byte, error) { return rendertest.Archive(chart), nil },
 		})
@@ -183,7 +183,7 @@ func TestTheManagerLinksNeitherKustomizeNorHelm(t *testing.T) {
 }
 
 func TestASlowDownloadDoesNotDelayOtherRenderings(t *testing.T) {
-	g, renderer := NewWithT(t), rendertest.Renderer(t)
+	g, renderer := NewWithT(t), rendertest.UncachedRenderer(t)
 	var downloads int
 	slow, err := renderer.Render(t.Context(), render.Request{
 		Source: render.Source{Chart: &render.Chart{Repository: "oci://example.com", Name: "web", Version: "1.0.0"}},
@@ -198,7 +198,7 @@ func TestASlowDownloadDoesNotDelayOtherRenderings(t *testing.T) {
 }
 
 func TestAFullContainerIsNotTheFaultOfTheSource(t *testing.T) {
-	g, renderer := NewWithT(t), rendertest.Renderer(t)
+	g, renderer := NewWithT(t), rendertest.UncachedRenderer(t)
 	beRetried := And(MatchError(ContainSubstring("raise its memory limit")), Not(BeAssignableToTypeOf(&render.Error{})))
 	renderer.ContainerMemory = 64 << 20
 	g.Expect(renderFiles(t, renderer, chartWith(pod))).Error().To(beRetried)

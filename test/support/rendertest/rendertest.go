@@ -50,8 +50,16 @@ var Program = sync.OnceValues(func() (string, error) {
 	return strings.TrimSpace(string(out)), nil
 })
 
-// Renderer returns a new Renderer that starts the Program.
+// Renderer returns a new Renderer that starts the Program only for inputs that this process has not rendered yet.
 func Renderer(t Failer) *render.Renderer {
+	t.Helper()
+	renderer := UncachedRenderer(t)
+	renderer.Wrap = reuse
+	return renderer
+}
+
+// UncachedRenderer returns a new Renderer that always starts the Program, for tests of its time and memory.
+func UncachedRenderer(t Failer) *render.Renderer {
 	t.Helper()
 	program, err := Program()
 	if err != nil {
