@@ -94,7 +94,7 @@ var _ = JustAfterEach(func(ctx SpecContext) {
 
 func restart(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	running.Stop()
-	dependencies := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, Renderer: renderer}
+	dependencies := app.Dependencies{Clock: clock, Renderer: renderer}
 	running = cluster.StartManager(ctx, options, dependencies, wrap, requests.Wrap)
 }
 

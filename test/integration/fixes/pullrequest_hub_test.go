@@ -94,7 +94,7 @@ var _ = It("follows an Application in a hub with a read-only kubeconfig", Label(
 	suite.EnableOnly(options, "pullrequest")
 	options.PullRequests.HubSecret = secret.Name
 	options.ClusterResourceNamespace = secret.Namespace
-	manager := cluster.StartManager(ctx, options, app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, Renderer: rendertest.Renderer(GinkgoT())})
+	manager := cluster.StartManager(ctx, options, app.Dependencies{Clock: clock, Renderer: rendertest.Renderer(GinkgoT())})
 	DeferCleanup(manager.Stop)
 	expectWith := func(token, destination, reason, message string) {
 		GinkgoHelper()

@@ -75,7 +75,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	DeferCleanup(stop)
 	clock, options := suite.NewRunningClock(running), suite.NewOptions()
 	suite.EnableOnly(options, "pullrequest")
-	dependencies := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, Renderer: rendertest.Renderer(GinkgoT())}
+	dependencies := app.Dependencies{Clock: clock, Renderer: rendertest.Renderer(GinkgoT())}
 	manager := cluster.StartManager(ctx, options, dependencies)
 	DeferCleanup(manager.Stop)
 	waitFor := func(reason string, step time.Duration) {

@@ -156,7 +156,7 @@ func (env *environment) startManager(ctx context.Context) {
 	env.scheduler = newScheduler()
 	env.processed = inputs{}
 	startup.starting.Store(0)
-	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: env.clock}, Tracer: env.fleetTracer}
+	deps := app.Dependencies{Clock: env.clock, Tracer: env.fleetTracer}
 	env.manager = cluster.StartManager(ctx, env.options, deps, written.wrap, env.requests.Wrap, env.wrapTransport)
 	Eventually(startup.starting.Load).WithTimeout(timeout).Should(BeZero(), "controllers that have not started")
 	env.waitUntilIdle()

@@ -34,7 +34,7 @@ func startTwoClusters(ctx context.Context) *twoClusters {
 	env.fleet.PutCollector(&collectorv1.Collector{Id: "edge-1", LocalAttributes: map[string]string{"env": "prod"}})
 	env.second.CreateNamespace(ctx, env.namespace)
 	env.startManager(ctx)
-	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: env.clock}, Tracer: env.fleetTracer}
+	deps := app.Dependencies{Clock: env.clock, Tracer: env.fleetTracer}
 	env.secondManager = env.second.StartManager(ctx, env.options, deps, env.secondRequests.Wrap)
 	DeferCleanup(env.secondManager.Stop)
 	Eventually(startup.starting.Load).WithTimeout(timeout).Should(BeZero(), "controllers that have not started")

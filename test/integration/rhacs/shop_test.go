@@ -151,7 +151,7 @@ func (s *shop) start(ctx context.Context, files map[string]string) {
 
 func (s *shop) restart(ctx context.Context) {
 	s.manager.Stop()
-	dependencies := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, Renderer: rendertest.Renderer(GinkgoT())}
+	dependencies := app.Dependencies{Clock: clock, Renderer: rendertest.Renderer(GinkgoT())}
 	s.manager = cluster.StartManager(ctx, s.options, dependencies)
 }
 

@@ -82,7 +82,7 @@ func StartManager(ctx context.Context) {
 // StartManagerWith starts the shared manager. If wrap is not nil, it intercepts the manager's requests.
 func StartManagerWith(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	GinkgoHelper()
-	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: Clock}, ReportMemory: ReportMemory, ReleaseFilesDir: ReleaseFilesDir}
+	deps := app.Dependencies{Clock: Clock, ReportMemory: ReportMemory, ReleaseFilesDir: ReleaseFilesDir}
 	Manager = Cluster.StartManager(ctx, Options, deps, Requests.Wrap, recordConflicts, wrap)
 	for _, name := range provider.ReportTypes().Watched().Providers() {
 		Eventually(Metric("candor_provider_up", "provider", name), startTimeout).

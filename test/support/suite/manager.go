@@ -6,55 +6,14 @@ package suite
 import (
 	"context"
 	"net/http"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/client_golang/prometheus"
-	"k8s.io/utils/clock"
-	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/app"
 )
-
-// NewClock returns a fake clock that advances only when a spec calls Step.
-func NewClock() *clocktesting.FakeClock {
-	return clocktesting.NewFakeClock(time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC))
-}
-
-// NewRunningClock returns a fake clock that advances in real time until ctx is done. Specs can call Step to skip ahead. Because the
-// controllers' work queues use this clock, short delays such as the backoff after a conflict elapse without a call to Step.
-func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
-	const tick = 50 * time.Millisecond
-	c := NewClock()
-	go func() {
-		ticker := time.NewTicker(tick)
-		defer ticker.Stop()
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-ticker.C:
-				c.Step(tick)
-			}
-		}
-	}()
-	return c
-}
-
-// RealMetricsClock leaves the work queues' tickers for metrics to the real clock. A fake ticker never stops, and a Step visits each of its
-// ticks, which takes seconds for the tickers that earlier managers have left behind.
-type RealMetricsClock struct{ clock.WithTicker }
-
-// NewTicker implements clock.WithTicker.
-func (c RealMetricsClock) NewTicker(period time.Duration) clock.Ticker {
-	const metricsPeriod = 500 * time.Millisecond
-	if period == metricsPeriod {
-		return clock.RealClock{}.NewTicker(period)
-	}
-	return c.WithTicker.NewTicker(period)
-}
 
 // NewOptions returns the default options with the health probes disabled.
 func NewOptions() app.Options {
@@ -109,6 +68,9 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, deps ap
 	config.Wrap(c.activity.Wrap)
 	registry := prometheus.NewRegistry()
 	deps.Registry, deps.SkipNameValidation = registry, true
+	if deps.Clock != nil {
+		deps.Clock = timerClock{deps.Clock}
+	}
 	running, cancel := context.WithCancel(context.Background())
 	mgr, err := app.New(running, config, options, deps)
 	if err != nil {
