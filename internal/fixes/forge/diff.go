@@ -12,8 +12,8 @@ import (
 // diffPageSize is the number of changed files that Candor requests. A full page may be cut off.
 const diffPageSize = 20
 
-// errDiffPending is returned if the server would still describe an earlier commit.
-var errDiffPending = errors.New("the server has not processed the latest commit yet")
+// ErrDiffPending is returned if the server would still describe an earlier commit.
+var ErrDiffPending = errors.New("the server has not processed the latest commit yet")
 
 // parsePatches returns the result of ListChangedLines for the hunks of each file. Servers omit the hunks of large and binary files.
 func parsePatches(patches []string) []string {

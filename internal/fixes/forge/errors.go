@@ -96,7 +96,7 @@ func IsTemporary(err error) bool {
 		return e.IsRateLimit || e.Status > http.StatusInternalServerError
 	}
 	_, isUnreachable := errors.AsType[*url.Error](err)
-	return isUnreachable || errors.Is(err, errDiffPending)
+	return isUnreachable || errors.Is(err, ErrDiffPending)
 }
 
 // failure is the input of a Server's advice.

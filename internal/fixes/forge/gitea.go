@@ -212,7 +212,7 @@ func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]stri
 		return nil, err
 	}
 	if len(refs) != 1 || refs[0].Object.SHA != pull.Commit {
-		return nil, errDiffPending
+		return nil, ErrDiffPending
 	}
 
 	var diff strings.Builder
@@ -225,7 +225,7 @@ func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]stri
 	return parseDiff(diff.String()), nil
 }
 
-// confirmDiff returns errDiffPending if a diff includes changes of the base branch. After an update of the branch, Gitea's diff starts at
+// confirmDiff returns ErrDiffPending if a diff includes changes of the base branch. After an update of the branch, Gitea's diff starts at
 // the previous merge base until a background check has run, whereas its list of files is always current.
 func (g *gitea) confirmDiff(ctx context.Context, number int64, diff string) error {
 	var files []struct{ Changes int }
@@ -243,7 +243,7 @@ func (g *gitea) confirmDiff(ctx context.Context, number int64, diff string) erro
 
 	hasFurtherFiles := strings.Count("\n"+diff, fileSeparator) > len(files)
 	if hasFurtherFiles || len(parseDiff(diff)) > changes {
-		return errDiffPending
+		return ErrDiffPending
 	}
 	return nil
 }

@@ -32,24 +32,22 @@ func changesOnly(ctx context.Context, git *gitaccess.Session, pull *forge.PullRe
 		return false, nil
 	}
 
-	lines, err := listChangedLines(ctx, git, pull)
-	return manifest.ChangesOnly(lines, places, image), err
+	lines, err := git.Repository.ListChangedLines(ctx, pull)
+	if err != nil {
+		return false, explainUnreadChanges(ctx, git, pull, err)
+	}
+	return manifest.ChangesOnly(lines, places, image), nil
 }
 
-// listChangedLines lets the next check repeat a failed request. Changes that stay unreadable yield no lines, so that they need a review
-// instead of holding up Candor's own fix.
-func listChangedLines(ctx context.Context, git *gitaccess.Session, pull *forge.PullRequest) ([]string, error) {
-	lines, err := git.Repository.ListChangedLines(ctx, pull)
-	if err == nil {
-		return lines, nil
-	}
-
+// explainUnreadChanges lets the next check repeat a failed request. It returns nil for changes that stay unreadable, so that they need a
+// review instead of holding up Candor's own fix.
+func explainUnreadChanges(ctx context.Context, git *gitaccess.Session, pull *forge.PullRequest, err error) error {
 	failure := git.Explain("read the changes of pull request "+pullrequest.URL(pull), err)
 	isFirstOutage := failure.Reason == candorv1alpha1.ReasonGitUnavailable && pullrequest.Condition(git.Update).Reason != failure.Reason
 	if isFirstOutage || failure.Reason == candorv1alpha1.ReasonGitRateLimited {
-		return nil, failure
+		return failure
 	}
 
 	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", pullrequest.URL(pull))
-	return nil, nil
+	return nil
 }

@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -179,6 +180,11 @@ func TestABranchThatGiteaHasUpdatedStaysCandorsOwn(t *testing.T) {
 	repository.Commit("main", map[string]string{"notes.txt": "Another change"})
 	repository.WaitUntilBehind(1)
 	repository.UpdateBranch(1)
+	f.Eventually(func() string { // the first checks precede Gitea's own
+		f.settle(poll, u)
+		return u.Status.PullRequest.JudgedCommit
+	}, 5*time.Minute, 100*time.Millisecond).ShouldNot(Equal(first))
+
 	repository.SetCheck(u.Status.PullRequest.Branch, "ci", "success")
 	repository.WaitUntilMergeable(1)
 

@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -134,12 +135,7 @@ func (c *check) observeBranch(ctx context.Context, pull *forge.PullRequest) erro
 	}
 
 	if pullrequest.MayBeUpdated(c.record, pull, head) {
-		if pull.Commit != head.ID {
-			return fault.Waitf(candorv1alpha1.ReasonNoProposal, min(c.Git.PollInterval, commitRecheck),
-				"Pull request %s has a new commit, which the server has not processed yet.", pullrequest.URL(pull))
-		}
-
-		lines, err := listChangedLines(ctx, c.git, pull)
+		lines, err := c.listUpdatedLines(ctx, pull, head)
 		if err != nil {
 			return err
 		}
@@ -155,6 +151,25 @@ func (c *check) observeBranch(ctx context.Context, pull *forge.PullRequest) erro
 		c.base.IsUnchanged = false
 	}
 	return nil
+}
+
+// listUpdatedLines waits for as long as the server lags behind the branch, because outdated lines would count as a user's change.
+func (c *check) listUpdatedLines(ctx context.Context, pull *forge.PullRequest, head forge.Commit) ([]string, error) {
+	lagging := fault.Waitf(candorv1alpha1.ReasonNoProposal, min(c.Git.PollInterval, commitRecheck),
+		"Pull request %s has a new commit, which the server has not processed yet.", pullrequest.URL(pull))
+	if pull.Commit != head.ID {
+		return nil, lagging
+	}
+
+	lines, err := c.git.Repository.ListChangedLines(ctx, pull)
+	switch {
+	case errors.Is(err, forge.ErrDiffPending):
+		return nil, lagging
+	case err != nil:
+		return nil, explainUnreadChanges(ctx, c.git, pull, err)
+	default:
+		return lines, nil
+	}
 }
 
 // decline records a revert, unless the base branch was read before the merge.
