@@ -469,7 +469,7 @@ spec:
         path: observedReason
       - description: |-
           earlierDigests lists the images other than evidence.artifact that had selected entries, newest first. While a pod runs one of them
-          without a report, the Finding is not resolved.
+          without a report, the Finding is not resolved. This field is internal to Candor.
         displayName: Earlier digests
         path: earlierDigests
         x-descriptors:
@@ -509,21 +509,23 @@ spec:
         path: history
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: missingReport is set if the Finding is waiting for a deleted
-          report while other tools still report on the workload.
+      - description: |-
+          missingReport is set if the Finding is waiting for a deleted report while other tools still report on the workload. This field is
+          internal to Candor.
         displayName: Missing report
         path: missingReport
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: replacedDigest is the digest of the image whose replacement resolved
-          the Finding. If a pod runs that image again, the Finding recurs.
+      - description: |-
+          replacedDigest is the digest of the image whose replacement resolved the Finding. If a pod runs that image again, the Finding recurs.
+          This field is internal to Candor.
         displayName: Replaced digest
         path: replacedDigest
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: |-
           replacedRevisions lists the ReplicaSets or ReplicationControllers that had no replicas when the Finding was resolved, newest first. If
-          one of them runs again without a report, the Finding becomes stale.
+          one of them runs again without a report, the Finding becomes stale. This field is internal to Candor.
         displayName: Replaced revisions
         path: replacedRevisions
         x-descriptors:
@@ -556,7 +558,8 @@ spec:
           select reports by provider.
         displayName: Provider
         path: source.provider
-      - description: tracking is Candor's own bookkeeping.
+      - description: tracking holds the facts that Candor needs to interpret later
+          reports. This field is internal to Candor.
         displayName: Tracking
         path: tracking
         x-descriptors:
@@ -571,7 +574,7 @@ spec:
         displayName: Upgrades
         path: upgradePlan.totalSteps
       - description: wasResolved is true if the Finding is stale because the reports
-          no longer prove its resolution.
+          no longer prove its resolution. This field is internal to Candor.
         displayName: Was resolved
         path: wasResolved
         x-descriptors:
@@ -1595,7 +1598,7 @@ spec:
         displayName: Observed mode
         path: observedMode
       - description: pullRequestAttempts lists the attempts that count against the
-          pull request budgets.
+          pull request budgets. This field is internal to Candor.
         displayName: Pull request attempts
         path: pullRequestAttempts
         x-descriptors:
@@ -1842,7 +1845,8 @@ spec:
         path: matchers
       - description: |-
           name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
-          renames the existing pipeline. Defaults to metadata.name.
+          renames the existing pipeline. Defaults to metadata.name. If you delete a Pipeline, another Pipeline with the same name receives its
+          pipeline and overwrites any drift, unless that Pipeline is a preview or a TenantPolicy forbids the matchers.
         displayName: Name
         path: name
         x-descriptors:
@@ -2305,6 +2309,9 @@ spec:
       - description: |-
           namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
           selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
+          Without a selector, the subjects cannot create read-only copies, or use the fleet-pipeline-id annotation or adoptionPolicy
+          IfUnmanaged. They also cannot combine RemoteAttributePolicies or ExternalAttributeSyncs with collectorMatchers, or sync an attribute
+          that has a valuePattern.
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-

@@ -1064,7 +1064,7 @@ spec:
                     budgetExhaustedTime:
                       description: |-
                         budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
-                        this sink.
+                        this sink. This field is internal to Candor.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1282,7 +1282,7 @@ spec:
                     suppressedEventsStartTime:
                       description: |-
                         suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
-                        announced.
+                        announced. This field is internal to Candor.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

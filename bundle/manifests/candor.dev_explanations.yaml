@@ -309,7 +309,7 @@ spec:
                 x-kubernetes-list-type: atomic
               lastRetry:
                 description: lastRetry is the most recently processed value of the
-                  candor.dev/retry annotation.
+                  candor.dev/retry annotation. This field is internal to Candor.
                 maxLength: 64
                 type: string
               lastUsedTime:

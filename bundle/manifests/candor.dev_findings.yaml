@@ -100,7 +100,7 @@ spec:
               earlierDigests:
                 description: |-
                   earlierDigests lists the images other than evidence.artifact that had selected entries, newest first. While a pod runs one of them
-                  without a report, the Finding is not resolved.
+                  without a report, the Finding is not resolved. This field is internal to Candor.
                 items:
                   maxLength: 160
                   type: string
@@ -176,7 +176,8 @@ spec:
                   canonicalDigest:
                     description: |-
                       canonicalDigest is the digest of the entries in their canonical spelling. It lets the fingerprint stay the same when a scanner
-                      changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest.
+                      changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest. This field is
+                      internal to Candor.
                     maxLength: 64
                     type: string
                   digest:
@@ -468,7 +469,8 @@ spec:
                   versionlessDigest:
                     description: |-
                       versionlessDigest is the digest of the entries without their installed versions. It lets the fingerprint stay the same when a new
-                      version of a package has the same vulnerabilities. This field is unset if no entry has an installed version.
+                      version of a package has the same vulnerabilities. This field is unset if no entry has an installed version. This field is internal
+                      to Candor.
                     maxLength: 64
                     type: string
                   worstUnmuted:
@@ -490,7 +492,7 @@ spec:
                 properties:
                   bySeverity:
                     description: bySeverity summarizes the open and closed fields,
-                      most severe first.
+                      most severe first. This field is internal to Candor.
                     items:
                       description: SeverityHistory summarizes the unsuppressed entries
                         of one severity.
@@ -608,7 +610,7 @@ spec:
                         earlierStates:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
-                            format is internal.
+                            format is internal to Candor.
                           maxLength: 4096
                           type: string
                         exploited:
@@ -780,11 +782,13 @@ spec:
                     x-kubernetes-list-type: atomic
                   digest:
                     description: digest is a hash of the open entries and their state.
+                      This field is internal to Candor.
                     maxLength: 64
                     type: string
                   exploitedStartTime:
-                    description: exploitedStartTime is the earliest time from which
-                      the deadline of an entry in evidence.exploited is calculated.
+                    description: |-
+                      exploitedStartTime is the earliest time from which the deadline of an entry in evidence.exploited is calculated. This field is
+                      internal to Candor.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -843,7 +847,7 @@ spec:
                         earlierStates:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
-                            format is internal.
+                            format is internal to Candor.
                           maxLength: 4096
                           type: string
                         exploited:
@@ -1014,9 +1018,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   reopenedAsNew:
-                    description: reopenedAsNew is true if all entries were closed,
-                      and none of them was among the entries that opened the Finding
-                      again.
+                    description: |-
+                      reopenedAsNew is true if all entries were closed, and none of them was among the entries that opened the Finding again. This field is
+                      internal to Candor.
                     type: boolean
                   startTime:
                     description: startTime is the time when Candor first detected
@@ -1035,8 +1039,9 @@ spec:
                 - startTime
                 type: object
               missingReport:
-                description: missingReport is set if the Finding is waiting for a
-                  deleted report while other tools still report on the workload.
+                description: |-
+                  missingReport is set if the Finding is waiting for a deleted report while other tools still report on the workload. This field is
+                  internal to Candor.
                 properties:
                   name:
                     description: name is the name of the report.
@@ -1078,15 +1083,15 @@ spec:
                 maxLength: 1024
                 type: string
               replacedDigest:
-                description: replacedDigest is the digest of the image whose replacement
-                  resolved the Finding. If a pod runs that image again, the Finding
-                  recurs.
+                description: |-
+                  replacedDigest is the digest of the image whose replacement resolved the Finding. If a pod runs that image again, the Finding recurs.
+                  This field is internal to Candor.
                 maxLength: 160
                 type: string
               replacedRevisions:
                 description: |-
                   replacedRevisions lists the ReplicaSets or ReplicationControllers that had no replicas when the Finding was resolved, newest first. If
-                  one of them runs again without a report, the Finding becomes stale.
+                  one of them runs again without a report, the Finding becomes stale. This field is internal to Candor.
                 items:
                   maxLength: 253
                   type: string
@@ -1193,7 +1198,8 @@ spec:
                 maxLength: 1024
                 type: string
               tracking:
-                description: tracking is Candor's own bookkeeping.
+                description: tracking holds the facts that Candor needs to interpret
+                  later reports. This field is internal to Candor.
                 properties:
                   digests:
                     description: digests lists the images in which the vulnerabilities
@@ -1466,7 +1472,8 @@ spec:
                 type: object
               wasResolved:
                 description: wasResolved is true if the Finding is stale because the
-                  reports no longer prove its resolution.
+                  reports no longer prove its resolution. This field is internal to
+                  Candor.
                 type: boolean
             required:
             - severity
@@ -1644,7 +1651,7 @@ spec:
                   inputsHash:
                     description: |-
                       inputsHash is a hash of the fingerprint, the sharing mode and the model settings. When this hash changes, Candor checks whether the
-                      Finding needs another Explanation.
+                      Finding needs another Explanation. This field is internal to Candor.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -1656,7 +1663,8 @@ spec:
                   newsHash:
                     description: |-
                       newsHash is like inputsHash, but covers only the image's name, its end of life and spec.evidence.urgent instead of the fingerprint.
-                      While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities.
+                      While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities. This field is internal
+                      to Candor.
                     maxLength: 64
                     type: string
                 required:
@@ -1738,6 +1746,7 @@ spec:
                 type: string
               notified:
                 description: notified is deprecated. Candor moves the value to notifiedStates.
+                  This field is internal to Candor.
                 items:
                   description: DeprecatedNotification is an event that was sent, or
                     was about to be sent, to a sink.
@@ -1795,19 +1804,20 @@ spec:
                   type: string
                 description: |-
                   notifiedStates records the Finding state that was last delivered to each sink, either in a notification or in a summary. The keys
-                  have the form POLICY/SINK, or are hashes for a ClusterSignalPolicy. An empty value means that no delivery has been confirmed.
+                  have the form POLICY/SINK, or are hashes for a ClusterSignalPolicy. An empty value means that no delivery has been confirmed. This
+                  field is internal to Candor.
                 maxProperties: 256
                 type: object
               previousOutcome:
                 description: |-
                   previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is set only while
-                  verificationOutcome is OutOfPolicy, or while a resolved Finding is Stale.
+                  verificationOutcome is OutOfPolicy, or while a resolved Finding is Stale. This field is internal to Candor.
                 maxLength: 64
                 type: string
               previousState:
                 description: |-
                   previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
-                  assumes that the sink was last notified about this state.
+                  assumes that the sink was last notified about this state. This field is internal to Candor.
                 maxLength: 192
                 type: string
               retention:

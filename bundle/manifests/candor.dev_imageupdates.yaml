@@ -1121,8 +1121,9 @@ spec:
               notifiedDigests:
                 additionalProperties:
                   type: string
-                description: notifiedDigests records the proposal that was last delivered
-                  to each sink. The keys are those of a Finding's status.notifiedStates.
+                description: |-
+                  notifiedDigests records the proposal that was last delivered to each sink. The keys are those of a Finding's status.notifiedStates.
+                  This field is internal to Candor.
                 maxProperties: 256
                 type: object
               origin:

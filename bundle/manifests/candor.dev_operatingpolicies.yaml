@@ -652,7 +652,7 @@ spec:
                 type: string
               pullRequestAttempts:
                 description: pullRequestAttempts lists the attempts that count against
-                  the pull request budgets.
+                  the pull request budgets. This field is internal to Candor.
                 items:
                   description: PullRequestAttempt is an attempt to open a pull request.
                   properties:

@@ -441,7 +441,7 @@ spec:
                 type: integer
               handledFetchNow:
                 description: handledFetchNow is the last value of the fetch-now annotation
-                  that triggered a fetch.
+                  that triggered a fetch. This field is internal to Candor.
                 maxLength: 1024
                 type: string
               lastSuccessTime:

@@ -158,7 +158,8 @@ spec:
               name:
                 description: |-
                   name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
-                  renames the existing pipeline. Defaults to metadata.name.
+                  renames the existing pipeline. Defaults to metadata.name. If you delete a Pipeline, another Pipeline with the same name receives its
+                  pipeline and overwrites any drift, unless that Pipeline is a preview or a TenantPolicy forbids the matchers.
                 maxLength: 253
                 type: string
               paused:
@@ -178,8 +179,8 @@ spec:
                   type:
                     description: |-
                       type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
-                      Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The value
-                      "Kubernetes" is accepted but ignored.
+                      Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The source
+                      stays while the drift policy keeps another difference. The value "Kubernetes" is accepted but ignored.
                     enum:
                     - Git
                     - Terraform
@@ -216,7 +217,8 @@ spec:
                 description: |-
                   adoptionBlockedGeneration is set if the spec has not changed since Candor was upgraded from a version in which IfUnmanaged did not
                   overwrite pipelines. While this field equals metadata.generation, Candor adopts only an identical pipeline. The exception is a
-                  pipeline that another client deleted and recreated, which the Correct drift policy still overwrites.
+                  pipeline that another client deleted and recreated, which the Correct drift policy still overwrites. This field is internal to
+                  Candor.
                 format: int64
                 minimum: 0
                 type: integer
@@ -236,7 +238,8 @@ spec:
                   applying:
                     description: |-
                       applying is the number of matched collectors that have not confirmed their current configuration yet. A collector's report
-                      counts from 2 minutes after a change.
+                      counts from 2 minutes after a change. The change can be to the pipeline or to an attribute in its matchers. Collectors that report
+                      only a failed poll are included.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -244,7 +247,9 @@ spec:
                   errors:
                     description: |-
                       errors lists up to three errors that Candor attributes to this pipeline, most frequent first. An error remains after a failed poll
-                      and after its collector stops.
+                      and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
+                      a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
+                      another collector also removes the error.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -322,9 +327,10 @@ spec:
                     minimum: 0
                     type: integer
                   unattributedErrors:
-                    description: unattributedErrors lists up to three errors that
-                      Candor attributes to another pipeline or to none, most frequent
-                      first.
+                    description: |-
+                      unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
+                      remains after a failed poll. If its collector has stopped, the error remains until one of the collector's pipelines changes, or the
+                      collector is replaced or deleted. If a TenantPolicy hides the error, Candor waits only for the example collector.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -539,8 +545,9 @@ spec:
                 maxLength: 64
                 type: string
               syncedHash:
-                description: syncedHash is the SHA-256 hash of the pipeline that was
-                  last applied. For a read-only copy, it is the hash of the original.
+                description: |-
+                  syncedHash is the SHA-256 hash of the pipeline that was last applied. For a read-only copy, it is the hash of the original. This
+                  field is internal to Candor.
                 maxLength: 64
                 type: string
               syncedName:

@@ -127,6 +127,9 @@ spec:
                 description: |-
                   namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
                   selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
+                  Without a selector, the subjects cannot create read-only copies, or use the fleet-pipeline-id annotation or adoptionPolicy
+                  IfUnmanaged. They also cannot combine RemoteAttributePolicies or ExternalAttributeSyncs with collectorMatchers, or sync an attribute
+                  that has a valuePattern.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.

@@ -272,7 +272,8 @@ type PipelineCollectors struct {
 	Errors []PipelineError `json:"errors,omitempty"`
 
 	// unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
-	// remains after a failed poll, but not after Fleet Management marks its collector as inactive.
+	// remains after a failed poll. If its collector has stopped, the error remains until one of the collector's pipelines changes, or the
+	// collector is replaced or deleted. If a TenantPolicy hides the error, Candor waits only for the example collector.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3

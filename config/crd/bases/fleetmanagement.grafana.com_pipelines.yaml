@@ -328,7 +328,8 @@ spec:
                   unattributedErrors:
                     description: |-
                       unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
-                      remains after a failed poll, but not after Fleet Management marks its collector as inactive.
+                      remains after a failed poll. If its collector has stopped, the error remains until one of the collector's pipelines changes, or the
+                      collector is replaced or deleted. If a TenantPolicy hides the error, Candor waits only for the example collector.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.

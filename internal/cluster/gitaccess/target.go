@@ -115,7 +115,9 @@ func (s *Session) listedTarget(d origins.Deployment) Target {
 	git := d.Origin.Git
 	repo := pullrequest.ListedRepository(s.Settings, git.Repository.URL())
 	if repo == nil && deploysReleaseTag(d.Origin, s.Update.Spec.Image) { // allowing the repository would not help
-		recorded.Refusal = s.refuse(origin.Pinned(d.Origin.Ref, "targetRevision", git.Branch))
+		pin := origin.Pinned(d.Origin.Ref, "targetRevision", git.Branch)
+		pin.Message += " If it is a branch already, list the repository in " + s.Settings.Describe() + "."
+		recorded.Refusal = s.refuse(pin)
 		return recorded
 	}
 	if repo == nil {

@@ -158,7 +158,8 @@ func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string 
 	}
 
 	example := c.UnattributedErrors[0].ExampleCollectorID
-	return fmt.Sprintf("Collector %q has reported no new result since it rejected its %s", example, rejected)
+	return fmt.Sprintf("Collector %q has reported no new result since it rejected its %s "+
+		"If you have retired the collector, delete it in Grafana.", example, rejected)
 }
 
 // quoteMostFrequent returns a sentence to append to a message.

@@ -31,7 +31,7 @@ func (m Message) CanShorten() bool {
 
 func (m slackMessage) fitsDiscord() bool { return utf8.RuneCountInString(m.Text) <= maxDiscordText }
 
-// shortSlackBody abridges the longest quotes until the message fits. It keeps each sentence and each link.
+// shortSlackBody abridges the longest quotes until the message fits. It keeps Candor's own wording and each link.
 func (m Message) shortSlackBody() slackMessage {
 	command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 

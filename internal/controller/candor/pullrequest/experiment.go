@@ -40,7 +40,7 @@ type edit struct {
 
 // findEdit runs the experiment in the head of the base branch.
 func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
-	key := pullrequest.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace, q.Proposed)
+	key := pullrequest.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.git.Target.Pin, c.hash(), c.update.Namespace, q.Proposed)
 	if cached, isCached := c.cachedEdits().Get(key); isCached {
 		c.record.Rendering = nil
 		return cached, nil
