@@ -13,13 +13,14 @@ cd "$(dirname "$0")/.."
 
 # These packages are the slowest. They start first, so that none of them is left to run alone at the end.
 suites=(./test/integration/{findings,fleet,fixes,manager})
+slow=(./internal/{controller/candor/pullrequest,inspect/plugin,fixes/forge,fixes/manifest})
 
 list_tested() { go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' "$@" | sed "s|^$(go list -m)|.|"; }
 list_with_specs() { grep -rl --include '*_test.go' 'suite\.Run(' ./test/integration | xargs -n 1 dirname; }
 list_specs_of() { find "${suites[@]}" -maxdepth 1 -name "$(basename "$1")_*.go" ! -path '*/fleet/*' ! -path '*/manager/*'; }
 
 list_default() {
-  printf '%s\n' "${suites[@]}"
+  printf '%s\n' "${suites[@]}" "${slow[@]}"
   if [ -n "${SKIP_SCENARIOS:-}" ]; then
     list_tested ./{api,cmd,internal}/... ./test/{gitops,integration/history}
   else
@@ -70,10 +71,10 @@ esac
 log=$(mktemp) failed=
 trap 'rm -f "$log"' EXIT
 
-# go_test PACKAGES [FLAG...]
+# go_test PACKAGES [FLAG...]: the suites often wait for their servers, so more packages run at once than there are cores.
 go_test() {
   [[ $1 == *[![:space:]]* ]] || return 0
-  go test -short -p 4 ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
+  go test -short -p 6 ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
 }
 
 go_test "$packages"

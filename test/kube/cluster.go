@@ -91,6 +91,9 @@ func Start(opts Options) (*Cluster, error) {
 		for name, value := range testFlags {
 			env.ControlPlane.GetAPIServer().Configure().Set(name, value)
 		}
+		if err := omitDescriptions(env); err != nil {
+			return nil, err
+		}
 		defer limitChildrenToOneThread()()
 	}
 	env.ControlPlane.Etcd = &envtest.Etcd{}

@@ -21,7 +21,6 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -31,6 +30,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/test/fakes/fakeclient"
 	"github.com/candor-dev/candor/test/support/golden"
 )
 
@@ -116,7 +116,7 @@ func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externa
 	scheme := runtime.NewScheme()
 	e.Expect(fleetmanagementv1alpha1.AddToScheme(scheme)).To(Succeed())
 	e.Expect(corev1.AddToScheme(scheme)).To(Succeed())
-	e.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(newSync()).WithInterceptorFuncs(interceptor.Funcs{
+	e.client = fakeclient.NewBuilder(scheme).WithObjects(objects...).WithStatusSubresource(newSync()).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			err := c.List(ctx, list, options...)
 			if all, ok := list.(*fleetmanagementv1alpha1.CollectorList); ok && e.arrived != nil {

@@ -17,7 +17,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -25,6 +24,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/test/fakes/fakeclient"
 	"github.com/candor-dev/candor/test/support/match"
 )
 
@@ -53,7 +53,7 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 		objects = append(objects, c)
 	}
 	f := &policyFixture{recorder: events.NewFakeRecorder(10)}
-	f.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(p).WithInterceptorFuncs(interceptor.Funcs{
+	f.client = fakeclient.NewBuilder(scheme).WithObjects(objects...).WithStatusSubresource(p).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
 			if f.listErr != nil {
 				return f.listErr

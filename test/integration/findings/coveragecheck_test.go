@@ -63,7 +63,10 @@ func selectProviders(ctx context.Context, t *Team, providers ...string) {
 	GinkgoHelper()
 	Settle(ctx)
 	t.Apply(ctx, builder.Policy(t.Name, "default", providers))
-	Eventually(Condition(ctx, builder.Policy(t.Name, "default", nil), "Ready")).ShouldNot(BeElementOf("", "Unknown/ProviderStarting"))
+	Eventually(func() string {
+		Advance(ctx, time.Second) // the status follows the first check with a delay
+		return Condition(ctx, builder.Policy(t.Name, "default", nil), "Ready")()
+	}).ShouldNot(BeElementOf("", "Unknown/ProviderStarting"))
 }
 
 // coverageStatus skips the delays of one check and of the status, and returns a function that reads the status.
@@ -143,6 +146,7 @@ var _ = Describe("The coverage provider", func() {
 		Advance(ctx, Options.EvidenceGrace+coverageInterval)
 		Eventually(coverageOf).WithArguments(old).WithContext(ctx).Should(Equal("StillPresent OtherImageRunning"))
 		scanClean(ctx, db)
+		Advance(ctx, cache.CountDelay)
 		Eventually(coverageOf).WithArguments(db).WithContext(ctx).Should(Equal("Resolved"))
 		Advance(ctx, coverageInterval)
 		Eventually(coverageStatus(ctx, t)).Should(haveCoverage(2, 3))

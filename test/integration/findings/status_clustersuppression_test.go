@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/test/support/builder"
 	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
@@ -28,6 +29,7 @@ var _ = Describe("ClusterSuppressions", func() {
 		b.ScanPackages(ctx, "web", "")
 		Eventually(a.SuppressedBy(ctx, "web")).Should(ConsistOf("ClusterSuppression/zlib"))
 		Eventually(b.SuppressedBy(ctx, "web")).Should(ConsistOf("ClusterSuppression/zlib"))
+		Advance(ctx, cache.CountDelay)
 		Eventually(func() int32 { Condition(ctx, s, "Ready")(); return s.Status.Findings }).Should(BeEquivalentTo(2))
 
 		b.ScanPackages(ctx, "web", "1.1")

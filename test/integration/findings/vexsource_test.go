@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/egress"
 	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
@@ -51,6 +52,7 @@ var _ = Describe("VEXSources", func() {
 		s.Spec.URL = server.URL + "/vex.json?token=hunter2"
 		CreateClusterScoped(ctx, s)
 		Eventually(t.SuppressedBy(ctx, "web")).Should(ConsistOf("VEXSource/vendor"))
+		Advance(ctx, cache.CountDelay)
 		Eventually(counts(ctx, s)).Should(Equal(&candorv1alpha1.VEXCounts{Matched: 1, Unmatched: 1, Unsupported: 1}))
 		Expect(ReadyMessage(s)).To(ContainSubstring("statements[2]"))
 		output, _ := RunPlugin(ctx, "suppressions", t.Finding(ctx, "web")().Name, "-n", t.Name)

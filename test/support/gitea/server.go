@@ -26,6 +26,7 @@ import (
 // Owner is the user that owns all repositories.
 const Owner = "shop"
 
+// configuration omits the costly parts of a start that no test needs: the key for OAuth2, the translations and the search index.
 const configuration = `RUN_MODE = prod
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
 [server]
@@ -43,6 +44,13 @@ INSTALL_LOCK = true
 PASSWORD_HASH_ALGO = pbkdf2_v1
 [api]
 DEFAULT_GIT_TREES_PER_PAGE = 50
+[oauth2]
+ENABLED = false
+[i18n]
+LANGS = en-US
+NAMES = English
+[indexer]
+ISSUE_INDEXER_TYPE = db
 [actions]
 ENABLED = false
 [cron.update_checker]
@@ -91,9 +99,7 @@ func Start(t testing.TB, address string) *Server {
 		killWithParent(command.SysProcAttr)
 		return command
 	}
-	s.administer(t, "migrate")
-	s.administer(t, "admin user create --username "+Owner+" --email shop@example.com --random-password --must-change-password=false")
-	s.Token = s.CreateToken(t, "write:repository,write:issue,write:user")
+	s.createDatabase(t, filepath.Join(dir, "data"))
 	s.run(t, s.newCommand("web"))
 
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: private.Addr().String()})

@@ -27,7 +27,6 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -37,6 +36,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/test/fakes/fakeclient"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
@@ -64,7 +64,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 	t.Cleanup(e.server.Close)
 	scheme := apiruntime.NewScheme()
 	e.Expect(candorv1alpha1.AddToScheme(scheme)).To(Succeed())
-	c := fake.NewClientBuilder().WithScheme(scheme).
+	c := fakeclient.NewBuilder(scheme).
 		WithStatusSubresource(&candorv1alpha1.Finding{}, &candorv1alpha1.Explanation{}, &candorv1alpha1.OperatingPolicy{}).
 		WithIndex(&candorv1alpha1.Finding{}, cache.IndexExplanation, func(o client.Object) []string { return []string{explanationName(o.(*candorv1alpha1.Finding))} }).
 		WithInterceptorFuncs(interceptor.Funcs{

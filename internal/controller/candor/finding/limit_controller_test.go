@@ -12,10 +12,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clocktesting "k8s.io/utils/clock/testing"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/test/fakes/fakeclient"
 )
 
 func TestOneClosedFindingAMinuteIsBounded(t *testing.T) {
@@ -73,7 +73,7 @@ func TestALossIsRecordedInTheNewestRemainingFinding(t *testing.T) {
 			g := NewWithT(t)
 			scheme := runtime.NewScheme()
 			g.Expect(candorv1alpha1.AddToScheme(scheme)).To(Succeed())
-			builder := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(&candorv1alpha1.Finding{})
+			builder := fakeclient.NewBuilder(scheme).WithStatusSubresource(&candorv1alpha1.Finding{})
 			for _, f := range all {
 				f.ResourceVersion = "1"
 				builder.WithObjects(f.DeepCopy())

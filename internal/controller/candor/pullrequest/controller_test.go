@@ -18,13 +18,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
-	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -38,6 +35,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
+	"github.com/candor-dev/candor/test/fakes/fakeclient"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/support/gitea"
 	"github.com/candor-dev/candor/test/support/rendertest"
@@ -118,9 +116,7 @@ func newFixture(t testing.TB) *fixture {
 	f.Expect(errors.Join(candorv1alpha1.AddToScheme(scheme), corev1.AddToScheme(scheme), appsv1.AddToScheme(scheme))).To(Succeed())
 	f.operating = &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
 	f.operating.Spec.AllowedGitHosts = []string{f.git.URL}
-	// The default tracker maintains managedFields, which no test reads, and rebuilds a REST mapper for each write.
-	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())
-	f.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(f.operating).
+	f.Client = fakeclient.NewBuilder(scheme).WithObjects(f.operating).
 		WithStatusSubresource(&candorv1alpha1.ImageUpdate{}, f.operating).Build()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	f.Expect(err).NotTo(HaveOccurred())

@@ -33,6 +33,7 @@ func (*idleCache) GetInformer(context.Context, client.Object, ...cache.InformerG
 
 func TestARenderingThatOutlastsTheManagersTimeoutIsReported(t *testing.T) {
 	f := newFixture(t)
+	f.renderer.Wrap = nil
 	f.renderer.Program = filepath.Join(t.TempDir(), "render")
 	f.Expect(os.WriteFile(f.renderer.Program, []byte("#!/bin/sh\nexec /bin/sleep 600\n"), 0o700)).To(Succeed())
 	u := f.addUpdate("shop", "web")
