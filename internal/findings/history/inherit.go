@@ -50,6 +50,11 @@ func inherit(known, current Item) (Item, candorv1alpha1.Change) {
 		return item, candorv1alpha1.ChangeNew
 	case known.IsFixed():
 		return item, candorv1alpha1.ChangeReturned
+	case known.Suppressed && !known.ChangeTime.Before(&known.SuppressionTime): // the change is announced when the suppression ends
+		item.Change = known.Change
+		item.ChangeTime = known.ChangeTime
+		item.OpenedTime = known.OpenedTime
+		return item, ""
 	default:
 		return item, ""
 	}

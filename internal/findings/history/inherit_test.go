@@ -30,6 +30,12 @@ func TestWhatAnIDInheritsFromOtherFindingsOnDay10(t *testing.T) {
 		"open comes before suppressed": {others: []string{suppressed, open}, want: open},
 		"a recently fixed ID returns":  {others: []string{fixed}, want: "change: Returned, changeTime: @10"},
 		"a suppressed ID stays quiet":  {others: []string{suppressed}, isSuppressed: true, want: suppressed},
+		"a change during the suppression is still to be announced": {
+			others: []string{suppressed + ", change: New, changeTime: @1"}, isSuppressed: true, want: suppressed + ", change: New, changeTime: @1",
+		},
+		"a change before the suppression was announced": {
+			others: []string{suppressed + ", change: New, changeTime: @0"}, isSuppressed: true, want: suppressed,
+		},
 		"an older fix is forgotten": {
 			others: []string{"outcome: Resolved, closedTime: @2"}, want: "firstSeenTime: @10, change: New, changeTime: @10",
 		},

@@ -103,6 +103,7 @@ func (s *simulation) copyWorkload(blue *workload) {
 				}
 			}
 		}
+		s.logf(green, id, "copied from %s", blue.name)
 		s.counts["inherited ID"]++
 	}
 	s.catchUp()
