@@ -86,6 +86,8 @@ type belief struct {
 	isTold, isRecorded bool
 	// isAllClear is true if a chat sink has last received that the ID is fixed everywhere.
 	isAllClear bool
+	// awaitsReturn is true from a fix until Candor has had time to deliver the return of the ID to a chat sink.
+	awaitsReturn bool
 	// handedOver is the uptime at which a told fact has passed to the owner of another sink.
 	handedOver time.Duration
 }
@@ -199,7 +201,7 @@ func (s *simulation) updateViews(w *workload, fixed sets.Set[string]) {
 // forgetFixedIDs allows a message about the return of each fixed ID. An ID that a scan has only omitted stays known.
 func (to *sink) forgetFixedIDs() {
 	for key, b := range to.beliefs {
-		if key.isFixed() || b.isAllClear { // the sink may not have received the return yet
+		if key.isFixed() || b.isAllClear || b.awaitsReturn { // the sink may not have received the return yet
 			b.isRecorded = false
 		}
 	}
@@ -235,7 +237,8 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 	isBackUnnoticed := b.handedOver != 0 && b.handedOver == s.uptime
 	b.isTrue = to.has(v, key.fact)
 	b.isTold = s.canHold(to, w, key.id, key.fact) && (isBackUnnoticed || s.isTold(to, w, key.id, key.fact))
-	hidesHeldFact := v.isSuppressed && !previous.isSuppressed && !b.appeared.IsZero() && s.canHold(to, w, key.id, key.fact)
+	isOld := !b.appeared.IsZero() || slices.Equal(v.entries, previous.entries) // one package can have the rating, and another the fix
+	hidesHeldFact := v.isSuppressed && !previous.isSuppressed && isOld && s.canHold(to, w, key.id, key.fact)
 	if hidesHeldFact && !to.exists && !to.isChat() { // the fact is older than both the Suppression and the program
 		b.isTold = true
 	}
@@ -255,6 +258,7 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 			b.appeared = w.started
 		}
 	case isFixed && to.isChat(): // a rollback is left to the daily message, unless isAllClear is set
+		b.awaitsReturn = true
 		b.certainUntil = held
 		b.isTold = b.isTold || to.exists && s.canHold(to, w, key.id, key.fact) && !previous.isSuppressed
 	case isFixed:
@@ -335,6 +339,10 @@ func (s *simulation) checkDelivery(to *sink) {
 	ready := later(s.manager.started, to.downUntil.Add(maxRetryDelay))
 	for key, b := range to.beliefs {
 		w := key.workload
+		if b.isTrue && s.clock.Since(later(b.gained, ready)) > maxGroupingDelay {
+			b.awaitsReturn = false
+		}
+
 		switch {
 		case !b.isTrue && !b.certainUntil.After(s.clock.Now()) && !s.canHold(to, w, key.id, key.fact):
 			delete(to.beliefs, key)
