@@ -10,8 +10,10 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -108,4 +110,26 @@ func TestADigestWarnsOfAnotherToolsPullRequestWithoutAProposal(t *testing.T) {
 	s.deliverAfter(day)
 	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/8")).To(Equal(1))
 	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/9")).To(Equal(1))
+}
+
+func TestTheReleaseThatRemovesAnExploitReplacesTheAdviceToRebuild(t *testing.T) {
+	routine := findings.Entry{ID: "CVE-1", Rank: findings.High, Fixed: "2"}
+	exploited := findings.Entry{ID: "CVE-2", Rank: findings.High, Fixed: "2", Exploit: &candorv1alpha1.ExploitedVulnerability{}}
+	report := func(entries ...findings.Entry) *findings.Report {
+		return &findings.Report{OSFamily: "alpine", Entries: entries}
+	}
+	running := imageupdate.Baseline{Report: report(routine, exploited), Wanted: sets.New("CVE-1", "CVE-2")}
+
+	s := newScanner(t, sinkserver.Slack, waitingFor(0))
+	u := withPullRequest(s.summarize("web", "CVE-1 HIGH", "CVE-2 HIGH exploited"), 7)
+	u.Status.PullRequest = nil
+	u.Status.Candidates = []candorv1alpha1.Candidate{
+		running.Judge(candorv1alpha1.Candidate{Tag: "1.0.1"}, report(exploited)),
+		running.Judge(candorv1alpha1.Candidate{Tag: "2.0.0", BeyondScope: true}, report()),
+	}
+	u.Status.Proposal = &u.Status.Candidates[0]
+	s.target.setUpdates(u)
+
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(And(match.Substrings("leaves CVE-2", "2.0.0"), Not(ContainSubstring("rebuild"))))
 }

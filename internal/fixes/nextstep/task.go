@@ -153,6 +153,11 @@ func (t *Task) DescribeLeftOver() Sentences {
 	}
 }
 
+// HasLaterFix reports whether DescribeLeftOver names a release that removes the Task's exploit.
+func (t *Task) HasLaterFix() bool {
+	return t.isLeftOver() && t.Urgency.Worst.IsExploited && t.Update.LaterVersionWithout(t.Cause()) != ""
+}
+
 func (t *Task) nameLeftOver() string {
 	version := t.Update.target.Version()
 	for _, id := range slices.Backward(t.IDs) {

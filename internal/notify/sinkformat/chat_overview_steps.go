@@ -59,7 +59,7 @@ func (m Message) describeTodo(s Todo, room int) section {
 		if len(t.Images) > 1 {
 			lines = append(lines, s.describeSharedCause("Update or rebuild", m.namespaceFlag()))
 			room = 0 // the details would concern only one of the images
-		} else if !hasAdvice {
+		} else if !hasAdvice && !t.HasLaterFix() {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
 		lines = append(lines, describeText(s.Note, maxStepNote)...)
