@@ -57,6 +57,13 @@ linters:
           files: ["${base-path}/internal/{findings,fixes,notify}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/inspect, desc: lower layers must not import higher layers}
+        inspect:
+          files: ["${base-path}/internal/inspect/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
         triage-below-health:
           files: ["${base-path}/internal/inspect/triage/**"]
           deny:
@@ -80,10 +87,6 @@ linters:
           files: ["${base-path}/internal/inspect/health/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/inspect/load, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: sigs.k8s.io/controller-runtime, desc: domain packages must not access the cluster}
         fleet:
           files: ["${base-path}/internal/fleet/**"]

@@ -25,13 +25,13 @@ func Pairs(c candorv1alpha1.Candidate) []Pair {
 		pairs, others = nil, c.Chart.Images
 	}
 	for _, change := range others {
-		pairs = append(pairs, Pair{ContainerForImage(change.From), ContainerForImage(change.To)})
+		pairs = append(pairs, Pair{containerForImage(change.From), containerForImage(change.To)})
 	}
 	return pairs
 }
 
-// ContainerForImage returns the name of the container for a companion or an image of a chart.
-func ContainerForImage(image candorv1alpha1.Artifact) string {
+// containerForImage returns the name of the container for a companion or an image of a chart.
+func containerForImage(image candorv1alpha1.Artifact) string {
 	return "image-" + Hash(Reference(image))[:8]
 }
 

@@ -12,4 +12,10 @@
 //  4. [Progress] ends the scan when all reports have arrived, or at its deadline.
 //  5. [Results] selects the [Evidence] for each verdict, unless the age of a report could explain a difference.
 //  6. [Retries] repeats the scans that led to the verdict Unknown.
+//
+// The running image is scanned along with the candidates, because reports from different days can differ for reasons other than the
+// image. If a candidate has a vulnerability that an earlier scan of the running image lacks, the running image is scanned again before
+// the verdict.
+//
+// A ClusterSignalPolicy's scan waits while another has one of its images, so Jobs need no reference count.
 package scan

@@ -66,6 +66,15 @@ func TestAResultIsReusedOnlyIfItCoversTheRunningImagesEntries(t *testing.T) {
 	}
 }
 
+func TestASharedFailureIsReusedForOtherEntries(t *testing.T) {
+	r := newResults(clusterPolicy())
+	runScan(r, 0, map[string]Result{candidate: {}})
+
+	r.Update = newUpdate("spec: {entriesHash: other}")
+	r.Running = newReport(-time.Minute)
+	NewWithT(t).Expect(r.HasAll([]string{candidate}, start.Add(time.Minute))).To(BeTrue())
+}
+
 func TestAResultIsSharedOnlyBetweenEqualJobs(t *testing.T) {
 	for name, test := range map[string]struct {
 		change   func(*Results)

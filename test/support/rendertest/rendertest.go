@@ -50,7 +50,8 @@ var Program = sync.OnceValues(func() (string, error) {
 	return strings.TrimSpace(string(out)), nil
 })
 
-// Renderer returns a new Renderer that starts the Program only for inputs that this process has not rendered yet.
+// Renderer returns a new Renderer that starts the Program only for inputs that this process has not rendered yet. A reused
+// rendering takes no CPU time, and ignores the Renderer's settings.
 func Renderer(t Failer) *render.Renderer {
 	t.Helper()
 	renderer := UncachedRenderer(t)

@@ -14,13 +14,9 @@
 // Trivy Operator skips all other workloads without Pods. The permission to create Jobs would allow code to run as any ServiceAccount,
 // so each namespace grants it separately.
 //
-//   - The running image is scanned along with the candidates, because reports from different days can differ for reasons other than the
-//     image. If a candidate has a vulnerability that an earlier scan of the running image lacks, the running image is scanned again before
-//     the verdict.
 //   - If the running tag has no order, the repository's newest build takes the same steps, but leads only to advice.
 //   - Finished Jobs are deleted, because they would hold quota and show the candidates in Trivy Operator's metrics.
-//   - A ClusterSignalPolicy's scans share Candor's namespace and one cache of results. A scan waits while another has one of its images, so
-//     Jobs need no reference count. The policy owns these Jobs.
+//   - A ClusterSignalPolicy's scans share Candor's namespace and one cache of results. The policy owns these Jobs.
 //   - Each ImageUpdate of a Helm release searches and judges on its own, from shared renderings and scans, so none has to lead the others.
 //     The first one to reserve the place in Git manages the pull request, and the others link to it.
 package imageupdate
