@@ -4,6 +4,7 @@
 package manifest_test
 
 import (
+	"maps"
 	"strings"
 	"testing"
 )
@@ -27,6 +28,9 @@ spec:
   source: {repoURL: 'https://git.invalid/up/web', path: deploy, targetRevision: v1.27.1}
 `
 	source, _, _ := strings.Cut(flux, "---")
+	broken := files{"up.yaml": source, "app/web.yaml": web("nginx:OLD"), "app/kustomization.yaml": "resources: [web.yaml, missing.yaml]"}
+	deployed := maps.Clone(broken)
+	deployed["up.yaml"] = strings.ReplaceAll(flux, "./deploy", "./app")
 	const notFound = "No kustomization, chart, release or manifest"
 
 	runSafetyCases(t, map[string]safetyCase{
@@ -35,6 +39,8 @@ spec:
 		"another version":     {files{"up.yaml": strings.ReplaceAll(source, "1.27.1", "3.0.0")}, newQuery(), notFound},
 		"an artifact":         {files{"up.yaml": strings.ReplaceAll(source, "GitRepository", "OCIRepository")}, newQuery(), notFound},
 		"two local manifests": {files{"up.yaml": source, "a.yaml": web("nginx:OLD"), "b.yaml": web("nginx:OLD")}, newQuery(), "Several paths"},
+		"a broken file":       {broken, newQuery(), "missing.yaml"},
+		"a broken deployment": {deployed, newQuery(), "missing.yaml"},
 		"a local manifest":    {files{"up.yaml": source, "web.yaml": web("nginx:OLD")}, newQuery(), ""},
 	})
 }

@@ -48,6 +48,8 @@ type candidate struct {
 	root
 	base *base
 	err  error
+	// isAbsent is true if Flux or Argo CD deploys it from paths that the repository lacks.
+	isAbsent bool
 }
 
 // search finds the roots that yield the containers of a Query.
@@ -110,7 +112,7 @@ func (e *experiment) searchRoots(ctx context.Context, q Query, isForChart bool) 
 		values := slices.DeleteFunc(slices.Clone(v.listed), func(file string) bool { return !strings.Contains(file, "values") && !slices.Contains(v.named, file) })
 		return nil, &onlyValues{error: err, files: values}
 	}
-	if hasOtherLayout(err) && s.mayBeAtGitTag() {
+	if s.isAbsent(err) && s.mayBeAtGitTag() {
 		return nil, cmp.Or(e.explainGitTag(ctx, v.listed, q), err)
 	}
 	for _, r := range roots {
@@ -285,8 +287,12 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 		}
 		next := source
 		next.Chain = append(slices.Clone(source.Chain), link)
+		first := len(s.candidates)
 		if err := s.explore(ctx, b, next, canSetImage); err != nil {
 			return err
+		}
+		if isAbsent := len(o.Deploys.Paths) > 0 && len(set) == 0; isAbsent && first < len(s.candidates) {
+			s.candidates[first].isAbsent = true
 		}
 	}
 	return nil
@@ -297,6 +303,17 @@ func (s *search) mayBeRemote(r root) bool {
 	deploysOthers := slices.ContainsFunc(r.Objects, func(o render.Object) bool { return o.Deploys != nil })
 	hasContainer := slices.ContainsFunc(s.query.Containers, func(c Container) bool { return s.yields(r, c) })
 	return len(r.Remote) > 0 && !hasContainer && !deploysOthers
+}
+
+// isAbsent reports whether a search has failed only because the repository lacks the workload's files. A broken file must keep its own
+// error, because Candor would otherwise close its pull request.
+func (s *search) isAbsent(failure error) bool {
+	if refused, isRefused := errors.AsType[*refusal](failure); isRefused {
+		return refused.Outcome == NotFound
+	}
+
+	isBroken := func(c candidate) bool { return c.err != nil && !c.isAbsent }
+	return hasOtherLayout(failure) && !slices.ContainsFunc(s.candidates, isBroken)
 }
 
 // mayBeAtGitTag reports whether the image can come from another repository, because no root yields it and the user has named no value.
