@@ -112,24 +112,35 @@ func TestADigestWarnsOfAnotherToolsPullRequestWithoutAProposal(t *testing.T) {
 	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/9")).To(Equal(1))
 }
 
-func TestTheReleaseThatRemovesAnExploitReplacesTheAdviceToRebuild(t *testing.T) {
+func TestTheReleaseThatRemovesEveryExploitReplacesTheAdviceToRebuild(t *testing.T) {
 	routine := findings.Entry{ID: "CVE-1", Rank: findings.High, Fixed: "2"}
-	exploited := findings.Entry{ID: "CVE-2", Rank: findings.High, Fixed: "2", Exploit: &candorv1alpha1.ExploitedVulnerability{}}
+	first := findings.Entry{ID: "CVE-2", Rank: findings.High, Fixed: "2", Exploit: &candorv1alpha1.ExploitedVulnerability{}}
+	second := findings.Entry{ID: "CVE-3", Rank: findings.High, Fixed: "2", Exploit: &candorv1alpha1.ExploitedVulnerability{}}
 	report := func(entries ...findings.Entry) *findings.Report {
 		return &findings.Report{OSFamily: "alpine", Entries: entries}
 	}
-	running := imageupdate.Baseline{Report: report(routine, exploited), Wanted: sets.New("CVE-1", "CVE-2")}
+	running := imageupdate.Baseline{Report: report(routine, first, second), Wanted: sets.New("CVE-1", "CVE-2", "CVE-3")}
 
-	s := newScanner(t, sinkserver.Slack, waitingFor(0))
-	u := withPullRequest(s.summarize("web", "CVE-1 HIGH", "CVE-2 HIGH exploited"), 7)
-	u.Status.PullRequest = nil
-	u.Status.Candidates = []candorv1alpha1.Candidate{
-		running.Judge(candorv1alpha1.Candidate{Tag: "1.0.1"}, report(exploited)),
-		running.Judge(candorv1alpha1.Candidate{Tag: "2.0.0", BeyondScope: true}, report()),
+	for name, test := range map[string]struct {
+		release      *findings.Report
+		needsRebuild bool
+	}{
+		"no exploit remains":  {report(), false},
+		"one exploit remains": {report(first), true},
+	} {
+		s := newScanner(t, sinkserver.Slack, waitingFor(0))
+		u := withPullRequest(s.summarize("web", "CVE-1 HIGH", "CVE-2 HIGH exploited", "CVE-3 HIGH exploited"), 7)
+		u.Status.PullRequest = nil
+		u.Status.Candidates = []candorv1alpha1.Candidate{
+			running.Judge(candorv1alpha1.Candidate{Tag: "1.0.1"}, report(first, second)),
+			running.Judge(candorv1alpha1.Candidate{Tag: "2.0.0", BeyondScope: true}, test.release),
+		}
+		u.Status.Proposal = &u.Status.Candidates[0]
+		s.target.setUpdates(u)
+
+		s.deliverAfter(day)
+		sent := strings.Join(s.bodies, "\n")
+		s.Expect(sent).To(match.Substrings("The update to 1.0.1 leaves CVE-3", "2.0.0"), name)
+		s.Expect(strings.Contains(sent, "Update or rebuild")).To(Equal(test.needsRebuild), name)
 	}
-	u.Status.Proposal = &u.Status.Candidates[0]
-	s.target.setUpdates(u)
-
-	s.deliverAfter(day)
-	s.Expect(s.lastText()).To(And(match.Substrings("leaves CVE-2", "2.0.0"), Not(ContainSubstring("rebuild"))))
 }

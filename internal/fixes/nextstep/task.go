@@ -153,9 +153,14 @@ func (t *Task) DescribeLeftOver() Sentences {
 	}
 }
 
-// HasLaterFix reports whether DescribeLeftOver names a release that removes the Task's exploit.
+// HasLaterFix reports whether DescribeLeftOver names a release that removes the Task's most urgent exploits.
 func (t *Task) HasLaterFix() bool {
-	return t.isLeftOver() && t.Urgency.Worst.IsExploited && t.Update.LaterVersionWithout(t.Cause()) != ""
+	if !t.isLeftOver() || !t.Urgency.Worst.IsExploited {
+		return false
+	}
+
+	remains := func(id string) bool { return t.Update.LaterVersionWithout(id) == "" }
+	return !slices.ContainsFunc(t.IDs, remains)
 }
 
 func (t *Task) nameLeftOver() string {
