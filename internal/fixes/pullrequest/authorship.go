@@ -17,7 +17,9 @@ import (
 func MayBeUpdated(r Record, pull *forge.PullRequest, head forge.Commit) bool {
 	isOwn := r.Ownership() == candorv1alpha1.OwnPullRequest && r.State == candorv1alpha1.PullRequestOpen
 	hasNewCommit := head.ID != "" && head.ID != r.Commit
-	return isOwn && hasNewCommit && hasRecordedText(r, pull)
+	isBeingRevised := r.TextHash == "" && r.Commit != ""
+	hasOwnText := isBeingRevised || hasRecordedText(r, pull)
+	return isOwn && hasNewCommit && hasOwnText
 }
 
 // ObserveUpdate accepts a new commit as Candor's own if the pull request still changes only the recorded lines. Closing such a pull request
