@@ -240,6 +240,24 @@ type Tracking struct {
 	// end describes how the workload ended. This field is set when the outcome becomes WorkloadGone.
 	// +optional
 	End WorkloadEnd `json:"end,omitzero"`
+
+	// rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
+	// the container has moved to its from image again.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=5
+	Rollbacks []Rollback `json:"rollbacks,omitempty"`
+}
+
+// Rollback records that a container has returned to an image that another one had replaced.
+type Rollback struct {
+	// from is the image that the container has left.
+	// +optional
+	From Artifact `json:"from,omitzero"`
+
+	// time is the time when Candor saw the earlier image again.
+	// +optional
+	Time metav1.Time `json:"time,omitzero"`
 }
 
 // FailedBy is the part of a custom resource that fails a check.

@@ -124,6 +124,12 @@ type EntryDates struct {
 	// +optional
 	ClosedTime metav1.Time `json:"closedTime,omitzero"`
 
+	// fixedBy is the image that brought the fix, with its tag, or with its digest if it has no tag or if only the digest changed. This
+	// field is set only if the outcome is Resolved, and if the report named an image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	FixedBy string `json:"fixedBy,omitempty"`
+
 	// dueTime is the deadline that the entry had when it was closed. This field is set only for closed entries that had a deadline.
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`

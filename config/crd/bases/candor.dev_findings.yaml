@@ -650,6 +650,12 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        fixedBy:
+                          description: |-
+                            fixedBy is the image that brought the fix, with its tag, or with its digest if it has no tag or if only the digest changed. This
+                            field is set only if the outcome is Resolved, and if the report named an image.
+                          maxLength: 1024
+                          type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
                             an ID, a space is written as %20 and a percent sign as
@@ -886,6 +892,12 @@ spec:
                             for a deadline that starts at fixAvailableTime.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        fixedBy:
+                          description: |-
+                            fixedBy is the image that brought the fix, with its tag, or with its digest if it has no tag or if only the digest changed. This
+                            field is set only if the outcome is Resolved, and if the report named an image.
+                          maxLength: 1024
                           type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
@@ -1313,6 +1325,47 @@ spec:
                       none, because the entries come from several repositories.
                     maxLength: 1024
                     type: string
+                  rollbacks:
+                    description: |-
+                      rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
+                      the container has moved to its from image again.
+                    items:
+                      description: Rollback records that a container has returned
+                        to an image that another one had replaced.
+                      properties:
+                        from:
+                          description: from is the image that the container has left.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        time:
+                          description: time is the time when Candor saw the earlier
+                            image again.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
+                    maxItems: 5
+                    type: array
+                    x-kubernetes-list-type: atomic
                   ruleProofs:
                     description: |-
                       ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
