@@ -172,7 +172,10 @@ type Report struct {
 	HasPackages bool `json:",omitzero"`
 	// OSFamily is the operating system that the scanner detected in the image, such as "debian".
 	OSFamily string
-	// IsOSUnsupported is true if the scanner skips the packages of that operating system. The report then proves nothing about them.
+	// OSMajor is the release of that operating system up to its first dot, such as "12".
+	OSMajor string `json:",omitzero"`
+	// IsOSUnsupported is true if the scanner is known to have no data for that operating system, and no entry is about one of its packages.
+	// The report then proves nothing about them.
 	IsOSUnsupported bool
 	// EndOfLifeOS is the image's operating system if it no longer receives security updates, such as "debian 9.13".
 	EndOfLifeOS string

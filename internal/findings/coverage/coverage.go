@@ -63,7 +63,8 @@ var descriptions = map[Cause]string{
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
 	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running, and can still pull the image.",
-	UnsupportedOS:  "The scanner cannot check the packages of the image's operating system. Use a base image that it supports.",
+	UnsupportedOS: "The scanner cannot check the packages of the image's operating system. " +
+		"Use an image with a system that it supports, or follow the publisher's advisories and suppress this Finding.",
 }
 
 // Describe returns the cause and its remedy. The text names no pod, so a rollout does not change it.

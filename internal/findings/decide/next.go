@@ -223,7 +223,7 @@ func (s *step) explainStaleID(id string) string {
 	case s.areImagesUnchanged():
 		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
 	case s.hasUnsupportedOS():
-		return "The scanner cannot check the packages of the image's operating system. Use a base image that it supports."
+		return s.explainUnsupportedOS()
 	default:
 		return "The scanner no longer reports a vulnerability, but its package is unchanged. Check the scanner's log and database."
 	}

@@ -148,6 +148,16 @@ func (s *step) hasUnsupportedOS() bool {
 	return s.Type.Class == findings.ClassVulnerability && slices.ContainsFunc(s.Reports(), isUnsupported)
 }
 
+// explainUnsupportedOS returns spec.observedReason for IDs that an unsupported system may hide.
+func (s *step) explainUnsupportedOS() string {
+	const cause = "The scanner cannot check the packages of the image's operating system. "
+	const earlierReason = cause + "Use a base image that it supports."
+	if s.spec.ObservedReason == earlierReason { // New wording is not worth a write after an upgrade.
+		return earlierReason
+	}
+	return cause + "Use an image with a system that it supports, or check the publisher's advisories."
+}
+
 // couldBeReported reports whether the scanner reads the kind of packages that had the ID.
 func (s *step) couldBeReported(id string) bool {
 	if !s.hasUnsupportedOS() {

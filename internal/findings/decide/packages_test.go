@@ -114,3 +114,13 @@ func TestAReportOnAnUnsupportedSystemProvesOnlyFixesInApplications(t *testing.T)
 	c.scan(day, image("c"))
 	g.Expect(c.finding.Spec.Observed).To(Equal(resolved), "a supported system is clean")
 }
+
+func TestTheEarlierAdviceForAnUnsupportedSystemCausesNoWrite(t *testing.T) {
+	c, unsupported := newCluster(t), image("b")
+	unsupported.IsOSUnsupported = true
+	c.scan(0, image("a", "CVE-1"))
+	c.scan(day, unsupported)
+
+	c.finding.Spec.ObservedReason = "The scanner cannot check the packages of the image's operating system. Use a base image that it supports."
+	NewWithT(t).Expect(c.writesDuring(c.restart)).To(BeZero())
+}

@@ -25,6 +25,8 @@ const (
 
 func (e packedEntry) rank() findings.Rank { return findings.Rank(e.rest[0]) }
 
+func (e packedEntry) isSystemPackage() bool { return findings.Part(e.rest[3]) == findings.PartOS }
+
 // untitledBytes returns the length of e without its title.
 func (e packedEntry) untitledBytes() int { return strings.Index(e.id, separator) + len(e.rest) }
 

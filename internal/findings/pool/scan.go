@@ -6,6 +6,7 @@ package pool
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 	"unique"
@@ -95,6 +96,9 @@ func readScans(reportType findings.ReportType, object *unstructured.Unstructured
 		if report.Content = list.content; list.entries == nil {
 			s.entries = packEntries(report.Entries)
 			report.Content = hashEntries(s.entries)
+		}
+		if report.IsOSUnsupported && slices.ContainsFunc(s.entries, packedEntry.isSystemPackage) {
+			report.IsOSUnsupported = false // Read has not seen these entries, because the Pool already had the list.
 		}
 		report.Subject, report.Name, report.Updated, report.Entries = findings.Subject{}, "", time.Time{}, nil
 		s.passed = report.Passed

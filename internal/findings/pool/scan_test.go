@@ -120,3 +120,20 @@ func TestAllFieldsOfAnEntryAreStored(t *testing.T) {
 	}
 	NewWithT(t).Expect(read(New(1<<30).Add(reportType, &unstructured.Unstructured{})).Entries).To(Equal(entries))
 }
+
+func TestAKnownListShowsThatTheScannerHasDataForASystem(t *testing.T) {
+	for class, isUnsupported := range map[string]bool{"os-pkgs": false, "lang-pkgs": true} {
+		g, p := NewWithT(t), New(1<<30)
+		report := builder.VulnerabilityReport("shop", "StatefulSet", "web", "app", []any{
+			map[string]any{"vulnerabilityID": "CVE-1", "severity": "HIGH", "resource": "library", "class": class},
+		})
+		bodyOf(report)["os"] = map[string]any{"family": "redhat", "name": "10.1"}
+		want := And(HaveField("IsOSUnsupported", isUnsupported), HaveField("OSMajor", "10"))
+
+		g.Expect(read(add(t, p, decode(t, p, report)))).To(want, "the first report with %s", class)
+
+		again := decode(t, p, report)
+		g.Expect(isSkipped(again)).To(BeTrue())
+		g.Expect(read(add(t, p, again))).To(want, "the second report with %s", class)
+	}
+}

@@ -115,6 +115,7 @@ func readImage(image map[string]any) (findings.Report, *findings.Drop) {
 	family, version, _ := strings.Cut(text(scan, "operatingSystem"), ":")
 	if report.HasPackages && family != "unknown" { // an operating system without packages was not read
 		report.OSFamily = findings.Clean(family, maxBytes)
+		report.OSMajor, _, _ = strings.Cut(findings.Clean(version, maxBytes), ".")
 	}
 	if hasNote(scan, "OS_CVES_STALE") {
 		report.EndOfLifeOS = cmp.Or(findings.Clean(family+" "+version, maxBytes), "unknown")

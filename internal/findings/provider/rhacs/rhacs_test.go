@@ -80,7 +80,7 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 	g.Expect(reports.Read(Vulnerabilities(), fetched[0])).To(Equal([]findings.Report{{
 		Subject: findings.Subject{Namespace: "shop", Kind: "Deployment", Name: "web", Container: "app"}, Name: "Deployment/web/app",
 		Artifact: candorv1alpha1.Artifact{Registry: "registry.example.com", Repository: "shop/web", Tag: "1.0", Digest: "sha256:1"},
-		OSFamily: "rhel", HasPackages: true, IsStoredByName: true, Updated: today,
+		OSFamily: "rhel", OSMajor: "9", HasPackages: true, IsStoredByName: true, Updated: today,
 		Entries: []findings.Entry{
 			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm, Part: findings.PartOS},
 			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS},

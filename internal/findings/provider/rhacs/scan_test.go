@@ -59,7 +59,7 @@ func TestAScanHasTheFactsThatAVerdictNeeds(t *testing.T) {
 		change func(*scanCase)
 		want   OmegaMatcher
 	}{
-		"a clean image":        {func(*scanCase) {}, Equal(&findings.Report{Updated: today, OSFamily: "rhel", HasPackages: true, DataSource: "v4"})},
+		"a clean image":        {func(*scanCase) {}, Equal(&findings.Report{Updated: today, OSFamily: "rhel", OSMajor: "9", HasPackages: true, DataSource: "v4"})},
 		"a new, deferred CVE":  {func(c *scanCase) { c.image.Scan.Vulnerabilities = deferred }, HaveField("Entries", HaveLen(1))},
 		"no packages":          {func(c *scanCase) { c.image.Scan.CleanPackages = nil }, Equal(&findings.Report{Updated: today, DataSource: "v4"})},
 		"no operating system":  {func(c *scanCase) { c.image.Scan.OperatingSystem = "unknown" }, HaveField("OSFamily", "")},

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -33,9 +32,6 @@ const (
 
 // scanJob matches the names of the Jobs that Trivy Operator itself runs.
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
-
-// unsupportedFamilies lists the operating systems that Trivy detects, but has no vulnerability data for.
-var unsupportedFamilies = []string{"centos-stream", "fedora"}
 
 // paths returns the fields that readReport needs in addition to the metadata.
 func (r entryReader) paths() []string {
@@ -68,7 +64,9 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 		Artifact: untrusted.Artifact(image.Registry, image.Repository, TagOf(image), text("artifact", "digest")),
 		OSFamily: findings.Clean(text("os", "family"), maxOSBytes), Lifetime: readLifetime(object),
 	}
-	report.IsOSUnsupported = slices.Contains(unsupportedFamilies, report.OSFamily)
+	release := findings.Clean(text("os", "name"), maxOSBytes)
+	report.OSMajor, _, _ = strings.Cut(release, ".")
+	report.IsOSUnsupported = lacksData(report.OSFamily, release) && !hasSystemEntry(entries)
 	if isEndOfLife, _, _ := unstructured.NestedBool(body, "os", "eosl"); isEndOfLife {
 		report.EndOfLifeOS = cmp.Or(findings.Clean(text("os", "family")+" "+text("os", "name"), maxOSBytes), "unknown")
 	}

@@ -27,7 +27,7 @@ func TestAVulnerabilityReportBecomesEntries(t *testing.T) {
 		Artifact: candorv1alpha1.Artifact{
 			Registry: "index.docker.io", Repository: "library/nginx", Tag: "1.27", Digest: "sha256:" + strings.Repeat("a", 64),
 		},
-		OSFamily: "debian",
+		OSFamily: "debian", OSMajor: "12",
 		Entries: []findings.Entry{{
 			Rank: findings.High, ID: "CVE-2026-1", Package: "openssl", Installed: "1.0.0", Fixed: "1.0.1", Title: "A title that says nothing",
 		}},
