@@ -147,7 +147,7 @@ ClusterSignalPolicy/v1alpha1.spec.fixes.maxOpenPullRequests: {"format":"int32","
 ClusterSignalPolicy/v1alpha1.spec.fixes.mode: {"enum":["Disabled","Suggest","PullRequest"],"type":"string"}
 ClusterSignalPolicy/v1alpha1.spec.fixes.omitVulnerabilities: {"type":"boolean"}
 ClusterSignalPolicy/v1alpha1.spec.fixes.provider: {"enum":["github","gitlab","gitea"],"type":"string"}
-ClusterSignalPolicy/v1alpha1.spec.fixes.pullRequestBudget: {"required":["maxPullRequests"],"type":"object"}
+ClusterSignalPolicy/v1alpha1.spec.fixes.pullRequestBudget: {"type":"object"}
 ClusterSignalPolicy/v1alpha1.spec.fixes.pullRequestBudget.maxPullRequests: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 ClusterSignalPolicy/v1alpha1.spec.fixes.pullRequestBudget.windowSeconds: {"default":86400,"format":"int32","maximum":2147483647,"minimum":60,"type":"integer"}
 ClusterSignalPolicy/v1alpha1.spec.fixes.registrySecretRef: {"type":"object"}
@@ -747,6 +747,7 @@ Finding/v1alpha1.spec.tracking.renamedIDs[].formerID: {"maxLength":256,"minLengt
 Finding/v1alpha1.spec.tracking.renamedIDs[].id: {"maxLength":256,"minLength":1,"type":"string"}
 Finding/v1alpha1.spec.tracking.repository: {"maxLength":1024,"type":"string"}
 Finding/v1alpha1.spec.tracking.ruleProofs: {"maxLength":8192,"type":"string"}
+Finding/v1alpha1.spec.tracking.runStartTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 Finding/v1alpha1.spec.tracking.scoredRatings: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.tracking.unfixedRules: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan: {"type":"object"}
@@ -1012,6 +1013,8 @@ ImageUpdate/v1alpha1.status.coupling.companions[].registry: {"maxLength":256,"ty
 ImageUpdate/v1alpha1.status.coupling.companions[].repository: {"maxLength":256,"type":"string"}
 ImageUpdate/v1alpha1.status.coupling.companions[].tag: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.coupling.crds: {"maxLength":253,"type":"string"}
+ImageUpdate/v1alpha1.status.endedTags: {"maxItems":10,"type":"array","x-kubernetes-list-type":"atomic"}
+ImageUpdate/v1alpha1.status.endedTags[]: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.notifiedDigests: {"maxProperties":256,"type":"object"}
 ImageUpdate/v1alpha1.status.notifiedDigests{}: {"type":"string"}
 ImageUpdate/v1alpha1.status.origin: {"type":"object"}
@@ -1159,6 +1162,7 @@ ImageUpdate/v1alpha1.status.pullRequest: {"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.baseBranch: {"maxLength":253,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.baseCommit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.branch: {"maxLength":253,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.breaksRules: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.caveat: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.checks: {"required":["commit"],"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.checks.commit: {"maxLength":64,"minLength":1,"type":"string"}
@@ -1179,6 +1183,7 @@ ImageUpdate/v1alpha1.status.pullRequest.draft: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.draftsUnsupported: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.external: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.inputsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgedBranch: {"maxLength":253,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.judgedCommit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.judgments: {"maxItems":11,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.pullRequest.judgments[]: {"required":["objection","url"],"type":"object"}
@@ -1223,12 +1228,18 @@ ImageUpdate/v1alpha1.status.pullRequest.shared: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.state: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.tag: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.textHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.title: {"maxLength":256,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.url: {"maxLength":2048,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.verified: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.wait: {"required":["reason","startTime"],"type":"object"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.reason: {"maxLength":64,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.resetTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.startTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.readiness: {"required":["checkTime"],"type":"object"}
+ImageUpdate/v1alpha1.status.readiness.candidateHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.readiness.checkTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.readiness.endTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.readiness.message: {"maxLength":1024,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck: {"required":["nextTime"],"type":"object"}
 ImageUpdate/v1alpha1.status.registryCheck.buildsMessage: {"maxLength":1024,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.chartState: {"maxLength":64,"type":"string"}
@@ -1238,6 +1249,8 @@ ImageUpdate/v1alpha1.status.registryCheck.kind: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.newestChartVersion: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.nextTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.partialList: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.registryCheck.pinnedRepositories: {"maxItems":16,"type":"array","x-kubernetes-list-type":"atomic"}
+ImageUpdate/v1alpha1.status.registryCheck.pinnedRepositories[]: {"maxLength":512,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.releaseHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.revisionHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.variantTag: {"maxLength":128,"type":"string"}
@@ -1438,7 +1451,7 @@ OperatingPolicy/v1alpha1.spec.namespaceBudget.maxCostMicros: {"format":"int64","
 OperatingPolicy/v1alpha1.spec.namespaceBudget.maxTokens: {"format":"int64","minimum":0,"type":"integer"}
 OperatingPolicy/v1alpha1.spec.namespaceBudget.windowSeconds: {"format":"int32","maximum":2147483647,"minimum":60,"type":"integer"}
 OperatingPolicy/v1alpha1.spec.ownerLabel: {"maxLength":253,"minLength":1,"rules":["self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')"],"type":"string"}
-OperatingPolicy/v1alpha1.spec.pullRequestRateLimit: {"required":["maxPullRequests"],"type":"object"}
+OperatingPolicy/v1alpha1.spec.pullRequestRateLimit: {"type":"object"}
 OperatingPolicy/v1alpha1.spec.pullRequestRateLimit.maxPullRequests: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 OperatingPolicy/v1alpha1.spec.pullRequestRateLimit.windowSeconds: {"default":86400,"format":"int32","maximum":2147483647,"minimum":60,"type":"integer"}
 OperatingPolicy/v1alpha1.spec.suppression: {"type":"object"}
@@ -1509,6 +1522,7 @@ Pipeline/v1alpha1.status.collectors.errors[]: {"required":["collectors","example
 Pipeline/v1alpha1.status.collectors.errors[].collectors: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.errors[].exampleCollectorID: {"maxLength":512,"type":"string"}
 Pipeline/v1alpha1.status.collectors.errors[].message: {"maxLength":512,"type":"string"}
+Pipeline/v1alpha1.status.collectors.errors[].suspects: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.failed: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.lost: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.matched: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
@@ -1519,6 +1533,7 @@ Pipeline/v1alpha1.status.collectors.unattributedErrors[]: {"required":["collecto
 Pipeline/v1alpha1.status.collectors.unattributedErrors[].collectors: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.unattributedErrors[].exampleCollectorID: {"maxLength":512,"type":"string"}
 Pipeline/v1alpha1.status.collectors.unattributedErrors[].message: {"maxLength":512,"type":"string"}
+Pipeline/v1alpha1.status.collectors.unattributedErrors[].suspects: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.collectors.unhealthy: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.conditions: {"maxItems":16,"type":"array","x-kubernetes-list-map-keys":["type"],"x-kubernetes-list-type":"map"}
 Pipeline/v1alpha1.status.conditions[]: {"required":["lastTransitionTime","message","reason","status","type"],"type":"object"}
@@ -1678,7 +1693,7 @@ SignalPolicy/v1alpha1.spec.minSeverity: {"default":"HIGH","enum":["LOW","MEDIUM"
 SignalPolicy/v1alpha1.spec.onlyFixable: {"type":"boolean"}
 SignalPolicy/v1alpha1.spec.providers: {"maxItems":16,"minItems":1,"type":"array","x-kubernetes-list-type":"atomic"}
 SignalPolicy/v1alpha1.spec.providers[]: {"maxLength":63,"minLength":1,"type":"string"}
-SignalPolicy/v1alpha1.spec.pullRequestBudget: {"required":["maxPullRequests"],"type":"object"}
+SignalPolicy/v1alpha1.spec.pullRequestBudget: {"type":"object"}
 SignalPolicy/v1alpha1.spec.pullRequestBudget.maxPullRequests: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 SignalPolicy/v1alpha1.spec.pullRequestBudget.windowSeconds: {"default":86400,"format":"int32","maximum":2147483647,"minimum":60,"type":"integer"}
 SignalPolicy/v1alpha1.spec.sinks: {"maxItems":8,"type":"array","x-kubernetes-list-map-keys":["name"],"x-kubernetes-list-type":"map"}
@@ -2001,6 +2016,7 @@ fleet_external_syncs_stalled: {"labels":"","type":"gauge"}
 fleet_pipeline_drift_total: {"labels":"action,field","type":"counter"}
 fleet_pipeline_name_migrations_total: {"labels":"","type":"counter"}
 fleet_pipelines_orphaned: {"labels":"","type":"gauge"}
+fleet_pipelines_rejected: {"labels":"","type":"gauge"}
 fleet_resource_sync_age_seconds: {"labels":"kind","type":"histogram"}
 fleet_resource_synced_total: {"labels":"kind,reason","type":"counter"}
 fleet_resources: {"labels":"kind,ready,reason","type":"gauge"}
