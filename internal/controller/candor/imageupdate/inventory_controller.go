@@ -15,6 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -76,7 +77,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		if !equality.Semantic.DeepEqual(current.Spec, spec) {
 			updated := current.DeepCopy()
 			updated.Spec = spec
-			errs = append(errs, r.Client.Patch(ctx, updated, client.MergeFrom(current)))
+			errs = append(errs, client.IgnoreNotFound(r.Client.Patch(ctx, updated, client.MergeFrom(current))))
 		}
 	}
 	for name, spec := range desired {
@@ -138,7 +139,7 @@ func (r *InventoryReconciler) allNamespaces(ctx context.Context, policy client.O
 	}
 	namespaces, err := cache.ListNamespaceLabels(ctx, r.Client)
 	if err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the namespaces of a ClusterSignalPolicy", "policy", policy.GetName())
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the namespaces of a ClusterSignalPolicy", "ClusterSignalPolicy", klog.KObj(policy))
 	}
 	requests := make([]reconcile.Request, 0, len(namespaces))
 	for namespace := range namespaces {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -70,7 +71,7 @@ func (l *originLookup) read(ctx context.Context, workload candorv1alpha1.Workloa
 	})
 	switch {
 	case err != nil:
-		logf.FromContext(ctx).Error(err, "Failed to read the origin of a workload", "kind", workload.Kind, "workload", workload.Name)
+		logf.FromContext(ctx).Error(err, "Failed to read the origin of a workload", workload.Kind, klog.KRef(l.namespace, workload.Name))
 		l.hasFailed = true
 		return "", false
 	case origin != nil && origin.Kind == "":

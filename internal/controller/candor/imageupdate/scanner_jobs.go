@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -95,8 +96,13 @@ func (s jobScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 		if !slices.Contains(containers, scan.ContainerOf(name)) {
 			continue
 		}
-		if err := s.Client.Create(ctx, scan.NewJob(u, settings, name, w.pod), uncached); client.IgnoreAlreadyExists(err) != nil {
+		job := scan.NewJob(u, settings, name, w.pod)
+		err := s.Client.Create(ctx, job, uncached)
+		if client.IgnoreAlreadyExists(err) != nil {
 			return classifyJobError(err, settings.Namespace, settings.IsCluster())
+		}
+		if err == nil {
+			scanLog(ctx, u, scan.ContainerOf(name)).Info("Requested a scan", jobKind, klog.KObj(job))
 		}
 	}
 	return nil

@@ -41,6 +41,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
 	}
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
+	options.LogConstructor = lifecycle.LogConstructor(mgr, "imageupdate", "ImageUpdate")
 	err := errors.Join(
 		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
 		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/go-logr/logr"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -61,6 +62,9 @@ func (c *check) addLabels(ctx context.Context) error {
 		return nil
 	}
 	err := c.git.Repository.AddLabels(ctx, c.record.Number, c.labels())
+	if err == nil {
+		c.log(ctx).Info("Labeled a pull request", "url", withoutSecrets(c.record.URL), "cause", "the policy sets fixes.rules.labels")
+	}
 	c.record.NeedsLabels = err != nil
 	return err
 }
@@ -80,7 +84,8 @@ func (c *check) commentOnOthers(ctx context.Context, result *pullrequest.Result)
 		if err := c.Watchdog.Check(); err != nil {
 			return err
 		}
-		if err := c.addComment(ctx, other.Number, comment.Text, comment.IsAmong); err != nil {
+		log := c.log(ctx).WithValues("url", withoutSecrets(other.URL), "cause", "it lacked the current verdict")
+		if err := c.addComment(ctx, log, other.Number, comment.Text, comment.IsAmong); err != nil {
 			result.Message += explainMissing("a comment to pull request "+other.URL, err)
 			result.IsProvisional = true // the next check must not repeat this message
 			c.record.NeedsComment = true
@@ -113,7 +118,8 @@ func (c *check) commentOnCaveat(ctx context.Context) error {
 	isAmong := func(comments []string) bool {
 		return slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) })
 	}
-	if err := c.addComment(ctx, c.record.Number, text, isAmong); err != nil {
+	log := c.log(ctx).WithValues("url", withoutSecrets(c.record.URL), "reason", c.record.Caveat)
+	if err := c.addComment(ctx, log, c.record.Number, text, isAmong); err != nil {
 		return err
 	}
 	c.record.CommentedCaveat = c.record.Caveat
@@ -121,7 +127,7 @@ func (c *check) commentOnCaveat(ctx context.Context) error {
 }
 
 // addComment reads the comments first, because a crashed manager or another cluster may have added this one.
-func (c *check) addComment(ctx context.Context, number int64, text string, isAmong func(comments []string) bool) error {
+func (c *check) addComment(ctx context.Context, log logr.Logger, number int64, text string, isAmong func(comments []string) bool) error {
 	stored, _ := c.commenting.LoadOrStore(c.git.RepositoryHash, &sync.Mutex{})
 	lock := stored.(*sync.Mutex)
 	lock.Lock()
@@ -130,5 +136,10 @@ func (c *check) addComment(ctx context.Context, number int64, text string, isAmo
 	if err != nil || isAmong(comments) {
 		return err
 	}
-	return c.git.Repository.AddComment(ctx, number, text)
+
+	if err := c.git.Repository.AddComment(ctx, number, text); err != nil {
+		return err
+	}
+	log.Info("Commented on a pull request")
+	return nil
 }

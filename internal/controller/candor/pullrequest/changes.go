@@ -48,6 +48,7 @@ func explainUnreadChanges(ctx context.Context, git *gitaccess.Session, pull *for
 		return failure
 	}
 
-	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review", "url", pullrequest.URL(pull))
+	ctrl.LoggerFrom(ctx).Error(err, "Failed to read the changes of a pull request, so it needs a review",
+		"url", withoutSecrets(pullrequest.URL(pull)))
 	return nil
 }

@@ -296,6 +296,7 @@ func (c *check) updateOperating(ctx context.Context, change func(*candorv1alpha1
 // SetupWithManager registers the pull request controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	options.ReconciliationTimeout = r.timeout() + storeTimeout // the manager's default is shorter than a check
+	options.LogConstructor = lifecycle.LogConstructor(mgr, "pullrequest", "ImageUpdate")
 	// A policy that has no namespace selects all ImageUpdates.
 	enqueueUpdates := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, policy client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(policy.GetNamespace()))

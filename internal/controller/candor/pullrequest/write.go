@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
 
@@ -33,6 +34,7 @@ func (c *check) revise(ctx context.Context) error {
 	if err != nil {
 		return c.git.Explain("edit the pull request", err)
 	}
+	c.log(ctx).Info("Edited a pull request", "url", withoutSecrets(c.record.URL), "cause", "its description was outdated")
 	c.record.Digest = c.update.Status.Offer().Digest
 	c.record.ScanHash = pullrequest.ScanHash(c.update.Status.Offer())
 	return c.observe(ctx, pull)
@@ -56,6 +58,7 @@ func (c *check) close(ctx context.Context, cause string) error {
 	if err != nil {
 		return c.git.Explain("close the pull request", err)
 	}
+	c.log(ctx).Info("Closed a pull request", "url", withoutSecrets(c.record.URL), "cause", cause)
 	return c.observe(ctx, pull)
 }
 
@@ -120,6 +123,7 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 	if err != nil {
 		return c.git.Explain("open the pull request", err)
 	}
+	c.log(ctx).Info("Opened a pull request", "url", withoutSecrets(pullrequest.URL(pull)), "cause", imageupdate.Describe(c.update))
 	c.record.Commit = head
 	if c.pull == nil { // the branch can be older than the policy's titlePrefix
 		c.record.Title = pullrequest.TitleOf(pull)
@@ -137,6 +141,7 @@ func (c *check) createBranch(ctx context.Context, title string) (string, error) 
 	if err != nil {
 		return "", c.git.Explain("create branch "+branch, err)
 	}
+	c.log(ctx).Info("Created a branch", "branch", branch, "cause", imageupdate.Describe(c.update))
 	c.fit = pullrequest.Fits
 	return commit, nil
 }
