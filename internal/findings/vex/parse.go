@@ -51,7 +51,7 @@ type rawDocument struct {
 
 type rawStatement struct {
 	Vulnerability identified   `json:"vulnerability"`
-	Products      []identified `json:"products"`
+	Products      []rawProduct `json:"products"`
 	// Subcomponents applies to all products. It exists only before version 0.2.0.
 	Subcomponents   []identified `json:"subcomponents"`
 	Status          string       `json:"status"`
@@ -61,7 +61,8 @@ type rawStatement struct {
 	Timestamp       string       `json:"timestamp"`
 }
 
-// identified is a vulnerability, a product or a subcomponent.
+// identified is a vulnerability or a subcomponent. It must not contain its own type: UnmarshalJSON would read each level again, which
+// takes minutes for a deeply nested document.
 type identified struct {
 	ID          string   `json:"@id"`
 	Name        string   `json:"name"`
@@ -69,7 +70,6 @@ type identified struct {
 	Identifiers struct {
 		PURL string `json:"purl"`
 	} `json:"identifiers"`
-	Subcomponents []identified `json:"subcomponents"`
 }
 
 // UnmarshalJSON also accepts a string, which documents used before version 0.2.0.
@@ -79,6 +79,27 @@ func (i *identified) UnmarshalJSON(data []byte) error {
 	}
 	type plain identified
 	return json.Unmarshal(data, (*plain)(i))
+}
+
+// rawProduct is a product with its subcomponents. In OpenVEX, a subcomponent has none of its own.
+type rawProduct struct {
+	identified
+
+	Subcomponents []identified
+}
+
+// UnmarshalJSON accepts the same forms as that of identified.
+func (p *rawProduct) UnmarshalJSON(data []byte) error {
+	if err := p.identified.UnmarshalJSON(data); err != nil || data[0] == '"' {
+		return err
+	}
+
+	var nested struct {
+		Subcomponents []identified `json:"subcomponents"`
+	}
+	err := json.Unmarshal(data, &nested)
+	p.Subcomponents = nested.Subcomponents
+	return err
 }
 
 // Parse reads an OpenVEX document. A malformed statement makes the whole document invalid, because that statement may be meant to revoke

@@ -51,6 +51,24 @@ func TestParse_KeepsTheSubcomponentsOfOldDocuments(t *testing.T) {
 	}))
 }
 
+// Each level that Parse decodes allocates memory, so the number of allocations shows how many levels it has read.
+func TestParse_SkipsTheSubcomponentsOfSubcomponents(t *testing.T) {
+	const depth = 4000
+	g := NewWithT(t)
+	nested := strings.Repeat(`{"@id": "pkg:npm/lib", "subcomponents": [`, depth) + strings.Repeat("]}", depth)
+	content := []byte(document(statement("fixed", `{"@id": "pkg:oci/app", "subcomponents": [`+nested+`]}`)))
+
+	var parsed *Document
+	var err error
+	allocations := testing.AllocsPerRun(1, func() { parsed, err = Parse(content) })
+
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(parsed.Statements).To(HaveExactElements(HaveField("Products", []candorv1alpha1.VEXProduct{
+		{Image: "app", Packages: []candorv1alpha1.VEXPackage{{Type: "npm", Name: "lib"}}},
+	})))
+	g.Expect(allocations).To(BeNumerically("<", depth))
+}
+
 func TestParse_CountsUnsupportedStatements(t *testing.T) {
 	notAffected := func(product string) string { return statement("not_affected", product) }
 	for text, cause := range map[string]string{

@@ -17,12 +17,12 @@ import (
 )
 
 // parseProducts converts a product to the images and packages that it covers. See parseProduct for isStrict.
-func parseProducts(item identified, isStrict bool) ([]candorv1alpha1.VEXProduct, error) {
+func parseProducts(item rawProduct, isStrict bool) ([]candorv1alpha1.VEXProduct, error) {
 	product, err := parseProduct(item, isStrict)
 	if err != nil {
 		return nil, err
 	}
-	purl, _ := parsePURL(item)
+	purl, _ := parsePURL(item.identified)
 	if purl.Type != packageurl.TypeGolang || purl.Version == "" {
 		return []candorv1alpha1.VEXProduct{product}, nil
 	}
@@ -36,9 +36,9 @@ func parseProducts(item identified, isStrict bool) ([]candorv1alpha1.VEXProduct,
 
 // parseProduct converts a product. If isStrict is true, a condition that Candor cannot check is an error. Otherwise, the condition is
 // dropped, which is safe only for a statement that cannot suppress.
-func parseProduct(item identified, isStrict bool) (candorv1alpha1.VEXProduct, error) {
+func parseProduct(item rawProduct, isStrict bool) (candorv1alpha1.VEXProduct, error) {
 	var product candorv1alpha1.VEXProduct
-	purl, err := parsePURL(item)
+	purl, err := parsePURL(item.identified)
 	if err != nil {
 		return product, err
 	}
@@ -58,7 +58,7 @@ func parseProduct(item identified, isStrict bool) (candorv1alpha1.VEXProduct, er
 			return product, fmt.Errorf("reports do not contain %s, so the image needs a digest", other)
 		}
 	case len(packages) == 0:
-		packages = []identified{item}
+		packages = []identified{item.identified}
 	case isGoProgram(purl, packages): // the VEXSource names the images that contain the program
 	case isStrict:
 		return product, errors.New("the product is a package with subcomponents, and reports do not show which package contains another")
@@ -92,10 +92,10 @@ func isGoProgram(product packageurl.PackageURL, subcomponents []identified) bool
 
 // dropBuildQualifiers replaces the builds of a Debian package, which Canonical lists one by one, with the package and its version. Reports
 // contain neither the architecture nor the release. The version stands for the release, and the builds must cover amd64 and arm64.
-func dropBuildQualifiers(products []identified) []identified {
+func dropBuildQualifiers(products []rawProduct) []rawProduct {
 	packages, architectures := make([]string, len(products)), map[string][]string{}
 	for i, item := range products {
-		purl, err := parsePURL(item)
+		purl, err := parsePURL(item.identified)
 		isBuild := err == nil && purl.Type == packageurl.TypeDebian && purl.Version != "" && len(item.Subcomponents) == 0
 		if !isBuild || findOtherQualifier(purl, "arch", "distro") != "" {
 			continue
@@ -105,7 +105,7 @@ func dropBuildQualifiers(products []identified) []identified {
 		packages[i] = purl.ToString()
 		architectures[packages[i]] = append(architectures[packages[i]], architecture)
 	}
-	var result []identified
+	var result []rawProduct
 	isAdded := map[string]bool{}
 	for i, item := range products {
 		listed := architectures[packages[i]]
@@ -114,7 +114,8 @@ func dropBuildQualifiers(products []identified) []identified {
 		case !isOnBoth && !slices.Contains(listed, "all"):
 			result = append(result, item)
 		case !isAdded[packages[i]]:
-			result, isAdded[packages[i]] = append(result, identified{ID: packages[i]}), true
+			result = append(result, rawProduct{identified: identified{ID: packages[i]}})
+			isAdded[packages[i]] = true
 		}
 	}
 	return result
