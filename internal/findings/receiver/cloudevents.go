@@ -6,6 +6,7 @@ package receiver
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/cloudevents/sdk-go/v2/binding"
 	cehttp "github.com/cloudevents/sdk-go/v2/protocol/http"
+	"github.com/cloudevents/sdk-go/v2/types"
 
 	"github.com/candor-dev/candor/internal/findings/signing"
 )
@@ -26,6 +28,9 @@ func isCloudEvent(h http.Header) bool {
 func parseCloudEvent(h http.Header, body []byte) (Signal, error) {
 	message := cehttp.NewMessage(h, io.NopCloser(bytes.NewReader(body)))
 	event, err := binding.ToEvent(context.Background(), message)
+	if err != nil && hasInvalidTime(message, body) {
+		return Signal{}, errors.New("time: must be an RFC 3339 time, such as 2027-03-31T12:00:00Z or 2027-03-31T14:00:00+02:00, or be omitted")
+	}
 	if err != nil || event.Validate() != nil {
 		return Signal{}, errors.New("the request must contain a single CloudEvent with specversion, id, source and type")
 	}
@@ -42,4 +47,22 @@ func parseCloudEvent(h http.Header, body []byte) (Signal, error) {
 	}
 	s.Format = FormatCloudEvents
 	return s, nil
+}
+
+// hasInvalidTime reports whether the SDK cannot read an event's time. The SDK's own errors do not name the attribute.
+func hasInvalidTime(message *cehttp.Message, body []byte) bool {
+	if message.ReadEncoding() != binding.EncodingStructured {
+		_, isSet := message.Header["Ce-Time"]
+		_, err := types.ParseTime(message.Header.Get("Ce-Time"))
+		return isSet && err != nil
+	}
+
+	var event struct {
+		Time any `json:"time"`
+	}
+	if json.Unmarshal(body, &event) != nil || event.Time == nil {
+		return false
+	}
+	_, err := types.ParseTimestamp(fmt.Sprint(event.Time))
+	return err != nil
 }

@@ -76,6 +76,38 @@ func TestInvalidCloudEvents(t *testing.T) {
 	}
 }
 
+func TestACloudEventIsRefusedForItsTimeOnlyIfThatIsInvalid(t *testing.T) {
+	withTime := func(value string) string {
+		return `{"specversion":"1.0","id":"1","source":"/s","type":"t","time":` + value + `,"data":` + diskFull + `}`
+	}
+	withHeader := func(value string) []string { return slices.Concat(binaryMode, []string{"Ce-Time", value}) }
+	forTime := MatchError(And(HavePrefix("time: "), ContainSubstring("+02:00")))
+	forOtherFields := MatchError(ContainSubstring("specversion"))
+
+	for name, test := range map[string]struct {
+		header []string
+		body   string
+		want   OmegaMatcher
+	}{
+		"offset without a colon": {structuredMode, withTime(`"2026-03-01T18:03:12+0000"`), forTime},
+		"no zone":                {structuredMode, withTime(`"2026-03-01T18:03:12"`), forTime},
+		"seconds since 1970":     {structuredMode, withTime(`1772388192`), forTime},
+		"invalid header":         {withHeader("2026-03-01T18:03:12+0000"), diskFull, forTime},
+		"empty header":           {withHeader(""), diskFull, forTime},
+		"offset with a colon":    {structuredMode, withTime(`"2026-03-01T18:03:12.5+02:00"`), Succeed()},
+		"empty":                  {structuredMode, withTime(`""`), Succeed()},
+		"null":                   {structuredMode, withTime(`null`), Succeed()},
+		"valid header":           {withHeader("2026-03-01T18:03:12Z"), diskFull, Succeed()},
+		"unknown version":        {structuredMode, `{"specversion":"2.0","time":"2026-03-01T18:03:12Z"}`, forOtherFields},
+		"not JSON":               {structuredMode, `{"time":`, forOtherFields},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := parseSignal(newHeader(test.header...), []byte(test.body))
+			NewWithT(t).Expect(err).To(test.want)
+		})
+	}
+}
+
 func TestAnUnsignedSubjectIsNotUsedAsTheID(t *testing.T) {
 	_, err := parseSignal(newHeader(slices.Concat(binaryMode, signed)...), []byte(withoutID))
 	NewWithT(t).Expect(err).To(MatchError(HavePrefix("id:")))
