@@ -132,9 +132,12 @@ func TestAHydratedApplicationLeadsToItsDrySourceIfArgoCDCanReadIt(t *testing.T) 
 
 func TestANamespaceNamesItsOwnArgoCD(t *testing.T) {
 	g, c := NewWithT(t), cluster{"Application shop-gitops/web": newArgo()[webApplication]}
-	g.Expect(c.find(t, tracked)).To(BeNil())
+	g.Expect(c.find(t, tracked)).To(BeNil(), "without the label, Candor does not look in shop-gitops")
+
 	c["Namespace /shop"] = "metadata: {labels: {argocd.argoproj.io/managed-by: shop-gitops}}"
-	g.Expect(c.find(t, tracked).Namespace).To(Equal("shop-gitops"))
+	found := c.find(t, tracked)
+	g.Expect(found).NotTo(BeNil(), "the label managed-by leads to the Application in shop-gitops")
+	g.Expect(found.Namespace).To(Equal("shop-gitops"))
 }
 
 func TestAHubsApplicationMustDeployToThisClusterAndConfirmTheWorkload(t *testing.T) {

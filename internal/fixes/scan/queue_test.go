@@ -132,13 +132,24 @@ func TestARecheckComesFirstUnlessItsRequestExpires(t *testing.T) {
 }
 
 func TestOnlyNamespacesThatShareResultsWaitForTheScanOfTheSameImage(t *testing.T) {
-	for clusterPolicy, isAdmitted := range map[string]bool{"": true, "platform": false} {
-		u := newUpdate()
-		u.Spec.ClusterPolicy = clusterPolicy
-		scanning := *u
-		scanning.Namespace = "other"
-		q := NewQueue(nil, start)
-		NewWithT(t).Expect([]bool{q.Admit(u, []candorv1alpha1.ImageUpdate{scanning}, start), q.IsEmpty()}).To(HaveEach(isAdmitted))
+	for name, test := range map[string]struct {
+		clusterPolicy string
+		isAdmitted    bool
+	}{
+		"a namespace with its own policy scans at once":        {isAdmitted: true},
+		"a namespace under a cluster policy awaits the result": {clusterPolicy: "platform"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, u, q := NewWithT(t), newUpdate(), NewQueue(nil, start)
+			u.Spec.ClusterPolicy = test.clusterPolicy
+			scanning := *u
+			scanning.Namespace = "other"
+
+			isAdmitted := q.Admit(u, []candorv1alpha1.ImageUpdate{scanning}, start)
+
+			g.Expect(isAdmitted).To(Equal(test.isAdmitted), "whether the scan starts while another namespace scans the same image")
+			g.Expect(q.IsEmpty()).To(Equal(test.isAdmitted), "whether the queue is empty: only a request that waits stays in it")
+		})
 	}
 }
 
