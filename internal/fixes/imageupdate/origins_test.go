@@ -41,20 +41,27 @@ func TestEachOriginKeepsItsImageUpdate(t *testing.T) {
 		}
 		return names
 	}
-	g.Expect(run(nil, "cart")).To(HaveKeyWithValue("cart", Name(image)), "one workload needs no request")
+
+	g.Expect(run(nil, "cart")).To(HaveKeyWithValue("cart", Name(image)), "one workload needs no request for its origin")
+
 	run(unreadable, "cart", "search")
-	g.Expect(stored).To(HaveLen(1))
+	g.Expect(stored).To(HaveLen(1), "workloads whose origins are unknown share one ImageUpdate")
 	stored[0].Status.Origin = application("search")
 	hash := stored[0].Spec.EntriesHash
 
 	names := run(readable, "cart", "search")
-	g.Expect(names).To(HaveKeyWithValue("search", Name(image)))
-	g.Expect(stored).To(And(HaveLen(2), HaveEach(HaveField("Spec.EntriesHash", hash))))
+	g.Expect(stored).To(HaveLen(2), "each known origin gets its own ImageUpdate")
+	g.Expect(names).To(HaveKeyWithValue("search", Name(image)), "the first ImageUpdate stays with the origin in its status")
+	g.Expect(stored).To(HaveEach(HaveField("Spec.EntriesHash", hash)), "the division outdates no verdict")
 	for workload, name := range names {
 		sibling := &candorv1alpha1.ImageUpdate{Status: candorv1alpha1.ImageUpdateStatus{Origin: application(workload)}}
-		g.Expect(FindSibling(stored, sibling, image).Name).To(Equal(name))
+		g.Expect(FindSibling(stored, sibling, image)).To(HaveField("Name", name), "another image of %s finds that origin's ImageUpdate", workload)
 	}
-	g.Expect(run(unreadable, "cart", "search")).To(Equal(names))
-	g.Expect(run(readable, "admin", "cart", "search")).To(HaveKeyWithValue("search", Name(image)))
-	g.Expect(run(readable, "cart")).To(HaveKeyWithValue("cart", names["cart"]))
+
+	g.Expect(run(unreadable, "cart", "search")).To(Equal(names), "origins that become unreadable keep their ImageUpdates")
+
+	withNewOrigin := run(readable, "admin", "cart", "search")
+	g.Expect(withNewOrigin).To(HaveKeyWithValue("search", Name(image)), "a new origin does not take the first ImageUpdate")
+
+	g.Expect(run(readable, "cart")).To(HaveKeyWithValue("cart", names["cart"]), "the only remaining origin keeps its own ImageUpdate")
 }

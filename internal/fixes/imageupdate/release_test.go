@@ -44,24 +44,56 @@ func TestAFailedScanKeepsThePullRequestsVersionForAllImagesOfARelease(t *testing
 }
 
 func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing.T) {
-	for want, c := range map[string][4]string{
-		"Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.":                  {"HIGH-1 HIGH-2", "", "HIGH-1", ""},
-		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds none.":                    {"HIGH-1", "", "HIGH-1", "HIGH-1"},
-		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds 1":                        {"HIGH-1", "LOW-2", "", ""},
-		"TradeOff: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities (1 critical,":                  {"CRITICAL-1", "", "HIGH-2", "HIGH-3"},
-		"Rejected: Chart version 2.0.1 removes 2 vulnerabilities (2 high), but adds HIGH-1 (HIGH) in worker 7.1.": {"HIGH-1 HIGH-2", "", "", "HIGH-1"},
-		"Rejected: Chart version 2.0.1 removes no vulnerabilities.":                                               {"HIGH-1", "HIGH-1", "LOW-unselected", ""},
-		"Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.":                  {"CRITICAL-1", "", "", "failed"},
+	// scans has the arguments of reportWith for the running and the new version of one image.
+	type scans struct{ before, after string }
+	for name, test := range map[string]struct {
+		front, worker scans
+		want          string
+	}{
+		"both images lose vulnerabilities": {
+			front: scans{before: "HIGH-1 HIGH-2"}, worker: scans{before: "HIGH-1"},
+			want: "Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.",
+		},
+		"one image keeps the vulnerability that the other loses": {
+			front: scans{before: "HIGH-1"}, worker: scans{before: "HIGH-1", after: "HIGH-1"},
+			want: "Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds none.",
+		},
+		"an image adds a LOW vulnerability": {
+			front: scans{before: "HIGH-1", after: "LOW-2"},
+			want:  "Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds 1",
+		},
+		"one image loses a CRITICAL vulnerability, and the other adds a HIGH one": {
+			front: scans{before: "CRITICAL-1"}, worker: scans{before: "HIGH-2", after: "HIGH-3"},
+			want: "TradeOff: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities (1 critical,",
+		},
+		"a vulnerability moves to the other image": {
+			front: scans{before: "HIGH-1 HIGH-2"}, worker: scans{after: "HIGH-1"},
+			want: "Rejected: Chart version 2.0.1 removes 2 vulnerabilities (2 high), but adds HIGH-1 (HIGH) in worker 7.1.",
+		},
+		"only an unselected vulnerability is gone": {
+			front: scans{before: "HIGH-1", after: "HIGH-1"}, worker: scans{before: "LOW-unselected"},
+			want: "Rejected: Chart version 2.0.1 removes no vulnerabilities.",
+		},
+		"the scan of one image fails": {
+			front: scans{before: "CRITICAL-1"}, worker: scans{after: "failed"},
+			want: "Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.",
+		},
 	} {
-		wanted := sets.New("HIGH-1", "HIGH-2", "CRITICAL-1", "CRITICAL-2")
-		judged := Judge(candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
-			{To: candorv1alpha1.Artifact{Repository: "shop/front", Tag: "3.1"}}, {To: candorv1alpha1.Artifact{Repository: "shop/worker", Tag: "7.1"}},
-		}}}, []Comparison{
-			{Baseline{Report: reportWith(c[0]), Wanted: wanted}, reportWith(c[1])}, {Baseline{Report: reportWith(c[2]), Wanted: wanted}, reportWith(c[3])},
+		t.Run(name, func(t *testing.T) {
+			g, wanted := NewWithT(t), sets.New("HIGH-1", "HIGH-2", "CRITICAL-1", "CRITICAL-2")
+			compare := func(image scans) Comparison {
+				return Comparison{Baseline: Baseline{Report: reportWith(image.before), Wanted: wanted}, Report: reportWith(image.after)}
+			}
+			chart := &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
+				{To: candorv1alpha1.Artifact{Repository: "shop/front", Tag: "3.1"}},
+				{To: candorv1alpha1.Artifact{Repository: "shop/worker", Tag: "7.1"}},
+			}}
+
+			judged := Judge(candorv1alpha1.Candidate{Chart: chart}, []Comparison{compare(test.front), compare(test.worker)})
+
+			g.Expect(string(judged.Verdict) + ": " + judged.Message).To(HavePrefix(test.want))
+			g.Expect(HasFailedScan(judged)).To(Equal(test.worker.after == "failed"), "whether another scan may change the verdict")
 		})
-		g := NewWithT(t)
-		g.Expect(string(judged.Verdict) + ": " + judged.Message).To(HavePrefix(want))
-		g.Expect(HasFailedScan(judged)).To(Equal(c[3] == "failed"))
 	}
 }
 
