@@ -34,6 +34,7 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 	}
 	if v.closeAs != nil {
 		scan.Fixed = slices.Concat(v.fixed, s.findPassedRules())
+		scan.FixedBy = s.nameFixingImage()
 		scan.Close = func(item history.Item) history.Item {
 			item.Outcome = v.closeAs(item.ID)
 			return s.withFinalFacts(item)

@@ -38,6 +38,8 @@ type Scan struct {
 	Close func(Item) Item
 	// Fixed lists the IDs that were closed without a fix, and that the scan proves to be fixed. It requires Close.
 	Fixed []string
+	// FixedBy is the image that the scan is about, as the IDs that it fixes record it. It can be empty.
+	FixedBy string
 	// IsUnchanged, if set, reports whether the packages in which an ID was last reported still have the same versions.
 	IsUnchanged func(id string) bool
 	// DeployedTime, if set, returns the time of the deployment that has caused the scan, or the zero time for a rescan. It is called at most

@@ -129,6 +129,7 @@ func StateAt(d candorv1alpha1.EntryDates, at time.Time) (candorv1alpha1.EntryDat
 				*value = parseTime(text)
 			}
 		}
+		d.FixedBy = "" // A state does not store it, and the image of a later fix would be wrong.
 		return d, true
 	}
 	return d, false

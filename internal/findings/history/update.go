@@ -280,6 +280,7 @@ func (u *update) isRetained(t time.Time) bool {
 func asOpen(item Item) Item {
 	item.Outcome, item.ClosedTime, item.DueTime = "", metav1.Time{}, metav1.Time{}
 	item.Exploited, item.ExploitedDate = false, ""
+	item.FixedBy = ""
 	return item
 }
 
@@ -409,8 +410,9 @@ func (u *update) close(item Item) {
 	if item.ExploitedTime.IsZero() && isListed(item.ID, u.scan.PreviousExploited) { // the evidence is about to lose this fact
 		item.ExploitedTime = item.FirstSeenTime
 	}
-	u.closed = append(u.closed, item)
 	if item.IsFixed() {
+		item.FixedBy = u.scan.FixedBy
 		u.Fixed = append(u.Fixed, item)
 	}
+	u.closed = append(u.closed, item)
 }
