@@ -87,7 +87,10 @@ func TestANameThatHidesABlockIsReported(t *testing.T) {
 		isHiding       bool
 	}{
 		{"logging", echo, true},
+		{"tracing", echo, true},
 		{"export", echo, true},
+		{"http", echo, false},
+		{"remotecfg", echo, false},
 		{"loki", echo, true},
 		{"loki", "declare \"d\" {\n" + echo + "}", true},
 		{"loki", `prometheus.exporter.self "loki" { }`, false},

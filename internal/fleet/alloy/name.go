@@ -13,14 +13,15 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// moduleBlocks lists the blocks that structure a module. Like localBlocks, they are never components.
-var moduleBlocks = []string{"argument", "declare", "export", "foreach"}
+// reservedNames lists the blocks that Alloy recognizes by their name alone, so that they are never components. It finds the services among
+// localBlocks, such as http, by their name and label, so a pipeline can have their names.
+var reservedNames = []string{"argument", "declare", "export", "foreach", "logging", "tracing"}
 
 // CheckName returns a problem if a pipeline's name hides one of Alloy's blocks. Fleet Management wraps each pipeline in a declare block
 // with that name, and Alloy then treats each component whose type starts with the name as a use of that block.
 func CheckName(name, contents string) *lint.Problem {
 	const format = "Alloy rejects its entire remote configuration because the pipeline's name %q hides the block %s: choose another name"
-	if slices.Contains(localBlocks, name) || slices.Contains(moduleBlocks, name) {
+	if slices.Contains(reservedNames, name) {
 		return &lint.Problem{Message: fmt.Sprintf(format, name, name)}
 	}
 
