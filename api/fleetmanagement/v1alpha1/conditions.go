@@ -12,8 +12,8 @@ const (
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
 	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and no collector has rejected
-	// it. Silent collectors count only if more than 10% have stopped since the pipeline changed. The condition is absent while the pipeline
-	// is disabled. Used on Pipeline.
+	// it. Silent collectors count only if more than 10% stopped within 15 minutes after the pipeline changed. The condition is absent
+	// while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
 	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"

@@ -16,8 +16,8 @@ import (
 // updateApplied updates status.collectors and the Applied condition from the most recent list of collectors. Small changes in the counts
 // are ignored because some collectors are always restarting.
 func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasTenants bool) {
-	listed := s.Collectors.Listed()
-	if listed.IsZero() || s.Inventory.Listed().IsZero() { // a paused Pipeline gets here before the pipelines are listed
+	listed := rollout.ListTimes{Collectors: s.Collectors.Listed(), Pipelines: s.Inventory.Listed()}
+	if listed.Collectors.IsZero() || listed.Pipelines.IsZero() { // a paused Pipeline gets here before the pipelines are listed
 		return
 	}
 
@@ -29,7 +29,7 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 	var counts *fleetmanagementv1alpha1.PipelineCollectors
 	if live, exists := s.Inventory.Get(id); exists {
 		causes := s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All)
-		counts = rollout.Count(live, s.Collectors.All, listed, causes, stored)
+		counts = rollout.Count(live, s.Collectors.All, listed.Collectors, causes, stored)
 	}
 	if counts == nil {
 		p.Status.Collectors = nil

@@ -21,18 +21,21 @@ type Causes struct {
 	byCollector map[string]cause
 	// failingSince has the heartbeat since which each collector has reported only failed polls.
 	failingSince map[string]time.Time
-	// pipelines includes the disabled ones.
-	pipelines []*suspect
+	// superseded has the stopped and silent collectors that would get another configuration than the one that they failed to confirm.
+	superseded map[string]bool
 }
 
 type cause struct {
 	// reported is the error. message omits its position, which shifts whenever an earlier part of the collector's configuration changes.
 	reported, message string
-	// since is the first heartbeat with the error.
-	since time.Time
+	// since is the first heartbeat with the error, and listed is the time of the first list with it.
+	since, listed time.Time
+	// followsAnother is true if the error has replaced another error, with no success in between.
+	followsAnother bool
 	// suspectIDs is empty if the cause is unknown. It has several pipelines if they all changed just before the error.
 	suspectIDs []string
-	// proposedID replaces suspectIDs if the collector still reports the error fleetclient.ReportDelay after proposedAt.
+	// proposedID replaces suspectIDs once the pipelines have been listed since the error began. If proposedAt is set, the collector must
+	// also still report the error fleetclient.ReportDelay after that heartbeat.
 	proposedID string
 	proposedAt time.Time
 }
@@ -61,16 +64,20 @@ func (causes Causes) isStuck(c *fleetclient.Collector) bool {
 	return isFailing && c.State.LastSeen.Sub(since) >= silence
 }
 
-// isSuperseded reports whether the stopped collector c would get another configuration now: one of its pipelines has changed since it
-// stopped, or a suspect no longer selects it.
-func (causes Causes) isSuperseded(c *fleetclient.Collector) bool {
-	selecting := filter(causes.pipelines, func(s *suspect) bool { return isSelected(c, s.ConfigType, s.matchers) })
+// isSuperseded reports whether the stopped or silent collector c would get another configuration now: one of its pipelines has changed too
+// late for its last report, or a suspect no longer selects it. pipelines includes the disabled ones.
+func isSuperseded(c *fleetclient.Collector, known cause, pipelines []*suspect) bool {
+	selecting := filter(pipelines, func(s *suspect) bool { return isSelected(c, s.ConfigType, s.matchers) })
 
-	isChanged := func(s *suspect) bool { return s.UpdatedAt.After(stopTime(c)) }
+	isChanged := func(s *suspect) bool {
+		// The poll that fetches a fix still reports the error, and can be the collector's last.
+		isUnconfirmedFix := known.reported != "" && s.UpdatedAt.After(known.since) && !c.State.Covers(s.UpdatedAt)
+		return isUnconfirmedFix || s.UpdatedAt.After(stopTime(c))
+	}
 	isWithdrawn := func(id string) bool {
 		return !slices.ContainsFunc(selecting, func(s *suspect) bool { return s.ID == id })
 	}
-	return slices.ContainsFunc(selecting, isChanged) || slices.ContainsFunc(causes.byCollector[c.ID].suspectIDs, isWithdrawn)
+	return slices.ContainsFunc(selecting, isChanged) || slices.ContainsFunc(known.suspectIDs, isWithdrawn)
 }
 
 // Tracker attributes the errors of collectors to pipelines. A collector reports one error for all of its pipelines, and Alloy's errors
@@ -81,12 +88,14 @@ type Tracker struct {
 	causes Causes
 }
 
-// Causes returns the causes of the collectors' errors. The `listed` argument is the time when the collectors were listed. The causes are
-// determined once for each list.
-func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeline], collectors iter.Seq[fleetclient.Collector]) Causes {
+// ListTimes has the times at which Candor last listed the collectors and the pipelines.
+type ListTimes struct{ Collectors, Pipelines time.Time }
+
+// Causes returns the causes of the collectors' errors. The causes are determined once for each list of collectors.
+func (t *Tracker) Causes(listed ListTimes, pipelines iter.Seq[fleetclient.Pipeline], collectors iter.Seq[fleetclient.Collector]) Causes {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if !listed.After(t.listed) {
+	if !listed.Collectors.After(t.listed) {
 		return t.causes
 	}
 
@@ -98,14 +107,14 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 	}
 	enabled := filter(all, func(s *suspect) bool { return s.Enabled })
 
-	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}, pipelines: all}
+	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}, superseded: map[string]bool{}}
 	for c := range collectors {
 		last, hadFailed := t.causes.byCollector[c.ID]
 		switch {
 		case hasRejected(&c):
 			received := filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) })
 			if len(received) > 0 || hadFailed { // otherwise, the cause is a pipeline that another cluster has created since the last list
-				causes.byCollector[c.ID] = t.findCause(&c, received)
+				causes.byCollector[c.ID] = t.findCause(&c, received, listed)
 			}
 		case hadFailed && c.State.Config != fleetclient.ConfigApplied:
 			causes.byCollector[c.ID] = last
@@ -115,33 +124,50 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 		if hasFailedPoll(&c) {
 			causes.failingSince[c.ID] = cmp.Or(t.causes.failingSince[c.ID], c.State.LastSeen)
 		}
+
+		isGone := !c.MarkedInactiveAt.IsZero() || isSilent(&c, listed.Collectors)
+		if isGone && c.State.Config != fleetclient.ConfigApplied && isSuperseded(&c, causes.byCollector[c.ID], all) {
+			causes.superseded[c.ID] = true
+		}
 	}
-	t.listed = listed
+	t.listed = listed.Collectors
 	t.causes = causes
 	return causes
 }
 
 // findCause attributes c's error to the pipelines that c receives.
-func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect) cause {
+func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, listed ListTimes) cause {
 	message := errortext.WithoutPositions(c.State.ConfigError)
 	suspects := narrowByMessage(received, message)
 	last, hadFailed := t.causes.byCollector[c.ID]
 	if hadFailed && last.message == message {
 		last.reported = c.State.ConfigError
+		if listed.Pipelines.Before(last.listed) { // the suspects may still lack the cause
+			return last
+		}
 		return reconsider(last, suspects, c.State.LastSeen)
 	}
 
+	found := cause{
+		reported: c.State.ConfigError, message: message, since: c.State.LastSeen, listed: listed.Collectors, followsAnother: last.reported != "",
+	}
+	recent := t.listed.Add(-fleetclient.ReportDelay)
 	// A recent change is evidence only if the collector worked before it. Otherwise, a fix may have uncovered another pipeline's error.
 	hadWorked := !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed)
 	switch {
 	case len(suspects) == 1:
+		// Without a recent change, the cause can be a pipeline that was saved in Grafana after the pipelines were listed.
+		isUnchanged := !lastChange(c, suspects[0].matchers, suspects[0].UpdatedAt).After(recent)
+		if isUnchanged && listed.Pipelines.Before(listed.Collectors) {
+			found.proposedID = suspects[0].ID
+			return found
+		}
 	case hadWorked:
-		suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(t.listed.Add(-fleetclient.ReportDelay)) })
+		suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(recent) })
 	default:
 		suspects = nil
 	}
 
-	found := cause{reported: c.State.ConfigError, message: message, since: c.State.LastSeen}
 	for _, s := range suspects {
 		found.suspectIDs = append(found.suspectIDs, s.ID)
 	}

@@ -39,7 +39,7 @@ func observe(tracker *Tracker, after time.Duration, message string, pipelines ..
 		collector.State.Config = fleetclient.ConfigApplied
 	}
 	collectors := slices.Values([]fleetclient.Collector{collector})
-	causes := tracker.Causes(changedAt.Add(after), slices.Values(pipelines), collectors)
+	causes := tracker.Causes(listedAt(changedAt.Add(after)), slices.Values(pipelines), collectors)
 	for _, p := range pipelines {
 		if counts := Count(p, collectors, changedAt.Add(after), causes, nil); counts != nil && len(counts.Errors) > 0 {
 			blamed = append(blamed, p.ID)
@@ -130,15 +130,15 @@ func TestAReferenceThatIsOutOfScopeIsAttributedToThePipelineThatLacksTheComponen
 		g.Expect(observe(new(Tracker), time.Hour, message, owner, unrelated, newSuspect("user", contents))).To(ConsistOf("user"), contents)
 	}
 	g.Expect(observe(new(Tracker), time.Hour, message, owner, newSuspect("1", use), newSuspect("2", use))).To(BeEmpty())
-	g.Expect(observe(new(Tracker), time.Hour, message, unrelated, newSuspect("nested", "declare \"d\" {\n"+component+"}\n"+use))).To(ConsistOf("nested"))
+	g.Expect(observe(new(Tracker), time.Hour, message, owner, unrelated)).To(BeEmpty(), "the cause is not listed yet")
 }
 
 func TestAnErrorThatIsListedBeforeItsPipelineIsAttributedAtOnce(t *testing.T) {
 	var tracker Tracker
 	failing := newCollector("a", "FAILED", unknownComponent, time.Hour)
 	collectors := slices.Values([]fleetclient.Collector{failing})
-	tracker.Causes(changedAt, slices.Values([]fleetclient.Pipeline{}), collectors)
-	causes := tracker.Causes(changedAt.Add(time.Second), slices.Values([]fleetclient.Pipeline{newPipeline()}), collectors)
+	tracker.Causes(listedAt(changedAt), slices.Values([]fleetclient.Pipeline{}), collectors)
+	causes := tracker.Causes(listedAt(changedAt.Add(time.Second)), slices.Values([]fleetclient.Pipeline{newPipeline()}), collectors)
 	NewWithT(t).Expect(causes.suspectsOf(&failing)).To(ConsistOf("1"))
 }
 
@@ -168,4 +168,52 @@ func TestAChangeIsNoEvidenceIfTheCollectorWasFailingWhenCandorStarted(t *testing
 	b := newSuspect("b", validFile)
 	g.Expect(observe(tracker, 60*time.Minute, failedPoll, a, b)).To(BeEmpty())
 	g.Expect(observe(tracker, 64*time.Minute, vagueError, a, editedAfter(b, 61*time.Minute))).To(BeEmpty())
+}
+
+func TestAnUnchangedPipelineIsBlamedOnlyAfterThePipelinesHaveBeenListed(t *testing.T) {
+	only := newSuspect("only", validFile)
+	savedInGrafana := editedAfter(newSuspect("other", validFile), 61*time.Minute)
+
+	for name, test := range map[string]struct {
+		known, listedLater      []fleetclient.Pipeline
+		isBlamed, isBlamedLater bool
+	}{
+		"the list has no other pipeline": {[]fleetclient.Pipeline{only}, []fleetclient.Pipeline{only}, false, true},
+		"the list has a new pipeline":    {[]fleetclient.Pipeline{only}, []fleetclient.Pipeline{only, savedInGrafana}, false, false},
+		"the pipeline has just changed":  {[]fleetclient.Pipeline{editedAfter(only, 59*time.Minute)}, []fleetclient.Pipeline{only}, true, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tracker := new(Tracker)
+			isBlamed := func(collectorsListed, pipelinesListed time.Duration, pipelines []fleetclient.Pipeline) bool {
+				c := newCollector("edge", "FAILED", vagueError, collectorsListed)
+				listed := ListTimes{Collectors: changedAt.Add(collectorsListed), Pipelines: changedAt.Add(pipelinesListed)}
+				causes := tracker.Causes(listed, slices.Values(pipelines), slices.Values([]fleetclient.Collector{c}))
+				return slices.Contains(causes.suspectsOf(&c), only.ID)
+			}
+			observe(tracker, time.Hour, "", only)
+
+			g := NewWithT(t)
+			g.Expect(isBlamed(62*time.Minute, time.Hour, test.known)).To(Equal(test.isBlamed))
+			g.Expect(isBlamed(64*time.Minute, time.Hour, test.known)).To(Equal(test.isBlamed), "at the next list of collectors")
+			g.Expect(isBlamed(66*time.Minute, 65*time.Minute, test.listedLater)).To(Equal(test.isBlamedLater), "after the list of pipelines")
+		})
+	}
+}
+
+func TestAWrongBlameEndsWhenTheCauseIsListed(t *testing.T) {
+	tracker := new(Tracker)
+	innocent := newSuspect("innocent", validFile)
+	cause := newSuspect("cause", `local.fiel "a" { }`)
+	var stored *fleetmanagementv1alpha1.PipelineCollectors
+	reasonAt := func(after time.Duration, pipelines ...fleetclient.Pipeline) string {
+		listed := changedAt.Add(after)
+		collectors := slices.Values([]fleetclient.Collector{newCollector("edge", "FAILED", unknownComponent, after)})
+		stored = Count(innocent, collectors, listed, tracker.Causes(listedAt(listed), slices.Values(pipelines), collectors), stored)
+		return Condition(stored).Reason
+	}
+
+	g := NewWithT(t)
+	g.Expect(reasonAt(2*time.Minute, innocent)).To(Equal("CollectorsFailed"))
+	g.Expect(reasonAt(4*time.Minute, innocent, cause)).To(Equal("CollectorsFailed"), "the collector has not polled since that list")
+	g.Expect(reasonAt(6*time.Minute, innocent, cause)).To(Equal("ErrorsUnattributed"))
 }

@@ -37,6 +37,8 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		pipeline: pipeline, causes: causes, rejections: newRejections(last.Errors), otherRejections: newRejections(last.UnattributedErrors),
 		own: errorCounts{}, others: errorCounts{}, stuckErrors: errorCounts{},
 	}
+	t.rejections.recall(causes)
+
 	for c := range collectors {
 		if !isSelected(&c, pipeline.ConfigType, matchers) {
 			continue
@@ -44,8 +46,12 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		changed := lastChange(&c, matchers, pipeline.UpdatedAt)
 		c.State.ConfigError = causes.errorSince(&c, changed)
 		state := stateOf(&c, changed, listed)
+		if causes.superseded[c.ID] {
+			t.addSuperseded(&c, state, changed)
+			continue
+		}
 		t.rejections.observe(&c, state, changed)
-		t.observeOthers(&c, state, changed)
+		t.otherRejections.observe(&c, state, changed)
 		t.add(&c, state)
 	}
 
@@ -64,7 +70,7 @@ type tally struct {
 	rejections, otherRejections rejections
 
 	matched, applied, applying, failed, unattributed, unhealthy, silent int32
-	// stopped and started count the collectors that did so after the pipeline's last change.
+	// stopped counts the collectors that fell silent soon after the pipeline's last change, and started those registered since that change.
 	stopped, started int32
 	// newest is the latest time at which a running collector was registered.
 	newest      time.Time
@@ -76,15 +82,19 @@ type tally struct {
 	stuckErrors     errorCounts
 }
 
-// observeOthers records whether c owes a result for an unattributed error. Any of its pipelines can be the cause, so a change to any of
-// them releases a stopped collector. Otherwise, the error of a retired collector would outlive its fix.
-func (t *tally) observeOthers(c *fleetclient.Collector, s state, changed time.Time) {
-	if len(t.otherRejections) == 0 || c.State.Config == fleetclient.ConfigApplied {
-		return
+// addSuperseded counts a stopped or silent collector whose configuration has changed since its last result. That change may have been the
+// fix, so c keeps only the errors that are attributed to this pipeline alone, which end when this pipeline changes.
+func (t *tally) addSuperseded(c *fleetclient.Collector, s state, changed time.Time) {
+	for _, r := range t.rejections {
+		if r.Suspects == 0 {
+			r.observe(c, inactive, changed)
+		}
 	}
-	if s != inactive || !t.causes.isSuperseded(c) {
-		t.otherRejections.observe(c, s, changed)
+
+	if s != inactive && hasRejected(c) {
+		s = silent
 	}
+	t.add(c, s)
 }
 
 func (t *tally) add(c *fleetclient.Collector, s state) {
@@ -107,7 +117,8 @@ func (t *tally) add(c *fleetclient.Collector, s state) {
 		}
 	case silent:
 		t.silent++
-		if !c.State.LastSeen.Before(t.pipeline.UpdatedAt) {
+		// Laptops and autoscaled nodes disappear every day, so a later silence is no evidence against the change.
+		if survived := c.State.LastSeen.Sub(t.pipeline.UpdatedAt); survived >= 0 && survived < silence {
 			t.stopped++
 		}
 	case inactive, notReported:
@@ -127,12 +138,12 @@ func (t *tally) addRunning(c *fleetclient.Collector) {
 
 func (t *tally) addRejecting(c *fleetclient.Collector) {
 	suspectIDs := t.causes.suspectsOf(c)
-	stored := t.rejections.find(c.State.ConfigError)
+	stored := t.rejections.find(c, t.causes)
 	switch {
 	case slices.Contains(suspectIDs, t.pipeline.ID):
 		t.failed++
 		t.own.add(c, int32(len(suspectIDs)))
-	case stored != nil && (len(suspectIDs) == 0 || stored.isRepeatedBy(c)): // after a restart, only the status has the attribution
+	case stored != nil && len(suspectIDs) == 0: // after a restart, only the status has the attribution
 		t.failed++
 		t.own.add(c, stored.Suspects)
 	default:

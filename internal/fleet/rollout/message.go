@@ -52,6 +52,7 @@ func narrowByMessage(suspects []*suspect, message string) []*suspect {
 		if users := filter(suspects, func(s *suspect) bool { return s.contains(match[1]) && !s.defines(match[1]) }); len(users) > 0 {
 			return users
 		}
+		return suspects // the cause is a pipeline that is not listed yet, and a search for the text would find only the valid ones
 	}
 	remaining := suspects
 	for _, match := range termPattern.FindAllStringSubmatch(absentTerm.ReplaceAllString(message, ""), -1) {

@@ -5,6 +5,7 @@ package rollout
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -15,6 +16,8 @@ import (
 // rejection is an error in a Pipeline's status, together with the collectors that have reported it and have no new result.
 type rejection struct {
 	fleetmanagementv1alpha1.PipelineError
+	// recalled is the text of an error that the status hides from a tenant. It is empty if the text is not hidden, or is unknown.
+	recalled string
 	// isExampleAwaited is true if the example collector is active but has no new result.
 	isExampleAwaited bool
 	// stopped counts the collectors that stopped with the error.
@@ -34,19 +37,34 @@ func newRejections(stored []fleetmanagementv1alpha1.PipelineError) rejections {
 	return all
 }
 
-// observe records whether c still owes a result. changed is the time of the last change to c's pipelines.
+// recall takes the text of each hidden error from its example collector, unless that collector has moved on to another error.
+func (all rejections) recall(causes Causes) {
+	for _, r := range all {
+		example := causes.byCollector[r.ExampleCollectorID]
+		if strings.HasPrefix(r.Message, hiddenError) && !example.followsAnother {
+			r.recalled = example.reported
+		}
+	}
+}
+
 func (all rejections) observe(c *fleetclient.Collector, s state, changed time.Time) {
+	for _, r := range all {
+		r.observe(c, s, changed)
+	}
+}
+
+// observe records whether c still owes a result. changed is the time of the last change to c's pipelines.
+func (r *rejection) observe(c *fleetclient.Collector, s state, changed time.Time) {
 	if s == rejecting || c.State.Config == fleetclient.ConfigApplied {
 		return
 	}
-	for _, r := range all {
-		isExample := c.ID == r.ExampleCollectorID
-		switch {
-		case s != inactive:
-			r.isExampleAwaited = r.isExampleAwaited || isExample
-		case isExample, c.State.LastSeen.After(changed) && r.hasMessage(c.State.ConfigError):
-			r.addStopped(c)
-		}
+
+	isExample := c.ID == r.ExampleCollectorID
+	switch {
+	case s != inactive:
+		r.isExampleAwaited = r.isExampleAwaited || isExample
+	case isExample, c.State.LastSeen.After(changed) && r.hasMessage(c.State.ConfigError):
+		r.addStopped(c)
 	}
 }
 
@@ -83,24 +101,17 @@ func (r *rejection) withAwaitedExample() fleetmanagementv1alpha1.PipelineError {
 	return e
 }
 
-// find returns the rejection that explains an error of unknown cause, or nil. One of several suspects stays a suspect for any such error,
-// because the stored message can be hidden, and because fixing one suspect can uncover the error of the next.
-func (all rejections) find(message string) *rejection {
-	var shared *rejection
+// find returns the rejection that has c's error, or nil.
+func (all rejections) find(c *fleetclient.Collector, causes Causes) *rejection {
+	known := causes.byCollector[c.ID]
 	for _, r := range all {
-		if r.hasMessage(message) {
+		// A collector that was failing before must not become the example of a hidden error, because recall would not trust it.
+		isRecalled := r.recalled != "" && !known.followsAnother && errortext.WithoutPositions(r.recalled) == known.message
+		if isRecalled || r.hasMessage(c.State.ConfigError) {
 			return r
 		}
-		if r.Suspects > 0 {
-			shared = r
-		}
 	}
-	return shared
-}
-
-// isRepeatedBy reports whether c is the example collector, and still has the same error.
-func (r *rejection) isRepeatedBy(c *fleetclient.Collector) bool {
-	return c.ID == r.ExampleCollectorID && r.hasMessage(c.State.ConfigError)
+	return nil
 }
 
 // isContinuedBy reports whether a current error takes the place of r.

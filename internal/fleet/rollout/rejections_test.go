@@ -23,7 +23,7 @@ func countAt(tracker *Tracker, after time.Duration, stored *fleetmanagementv1alp
 ) *fleetmanagementv1alpha1.PipelineCollectors {
 	pipelines := []fleetclient.Pipeline{newSuspect("1", validFile), newSuspect("2", validFile)}
 	listed := changedAt.Add(after)
-	causes := tracker.Causes(listed, slices.Values(pipelines), slices.Values(collectors))
+	causes := tracker.Causes(listedAt(listed), slices.Values(pipelines), slices.Values(collectors))
 	return Count(pipelines[0], slices.Values(collectors), listed, causes, stored)
 }
 
@@ -127,7 +127,7 @@ func TestAFailedPollAtStartupIsNoRejectionOfAPipelineWithoutATimestamp(t *testin
 	pipeline.UpdatedAt = time.Time{}
 	collectors := slices.Values([]fleetclient.Collector{newCollector("a", "FAILED", failedPoll, 0)})
 
-	causes := new(Tracker).Causes(changedAt, slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
+	causes := new(Tracker).Causes(listedAt(changedAt), slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
 	NewWithT(t).Expect(Count(pipeline, collectors, changedAt, causes, nil)).To(HaveValue(Equal(newCounts(0, 1, 0, 0))))
 }
 
@@ -147,4 +147,76 @@ func TestATenantDoesNotReadAnErrorWithSeveralSuspects(t *testing.T) {
 	restarted := countAt(new(Tracker), 3*time.Minute, counts, rejecting)
 	HideForeignErrors(restarted, nil)
 	g.Expect(restarted).To(Equal(counts))
+}
+
+func TestASuspectIsClearedOnceTheOtherSuspectIsCorrected(t *testing.T) {
+	const portInUse = "9:1: Failed to build component: address already in use"
+	runs := func(after time.Duration) fleetclient.Collector { return newCollector("a", "APPLIED", "", after) }
+	fails := func(message string, after time.Duration) fleetclient.Collector {
+		return newCollector("a", "FAILED", message, after)
+	}
+	rejected := fails(vagueError, 3*time.Minute)
+	rejectedEarly := fails(vagueError, time.Minute)
+
+	// Each case has the states of one host before the bad commit, during the incident, and after the correction.
+	for name, host := range map[string]struct{ before, during, after fleetclient.Collector }{
+		"the host recovers":                      {runs(0), rejected, runs(time.Hour)},
+		"it has stopped":                         {runs(0), rejected, markedInactive(rejected)},
+		"it has vanished":                        {runs(0), rejected, rejected},
+		"it has vanished right after the commit": {runs(0), rejectedEarly, rejectedEarly},
+		"it always has an error of its own":      {fails(portInUse, 0), fails(portInUse, 3*time.Minute), fails(portInUse, time.Hour)},
+		"its own error returns":                  {fails(portInUse, 0), rejected, fails(portInUse, time.Hour)},
+	} {
+		for _, mode := range []struct{ isHidden, restarts bool }{{false, false}, {false, true}, {true, false}, {true, true}} {
+			t.Run(fmt.Sprintf("%s, %+v", name, mode), func(t *testing.T) {
+				tracker := new(Tracker)
+				pipelines := []fleetclient.Pipeline{newSuspect("innocent", validFile), newSuspect("guilty", validFile)}
+				var stored *fleetmanagementv1alpha1.PipelineCollectors
+				list := func(after time.Duration, host fleetclient.Collector, config, message string) {
+					all := []fleetclient.Collector{host}
+					for i := range 20 {
+						all = append(all, newCollector(fmt.Sprint("b", i), config, message, after))
+					}
+					listed := changedAt.Add(after)
+					causes := tracker.Causes(listedAt(listed), slices.Values(pipelines), slices.Values(all))
+					stored = Count(pipelines[0], slices.Values(all), listed, causes, stored)
+					if mode.isHidden {
+						HideForeignErrors(stored, nil)
+					}
+				}
+
+				g := NewWithT(t)
+				list(0, host.before, "APPLIED", "")
+				list(3*time.Minute, host.during, "FAILED", vagueError)
+				if mode.restarts {
+					tracker = new(Tracker)
+				}
+				list(5*time.Minute, host.during, "FAILED", vagueError)
+				g.Expect(stored.Errors).To(ConsistOf(HaveField("Suspects", int32(2))))
+				g.Expect(stored.Failed).To(HaveValue(BeNumerically(">=", 20)))
+
+				pipelines[1] = editedAfter(pipelines[1], 30*time.Minute)
+				list(time.Hour, host.after, "APPLIED", "")
+				g.Expect(stored.Errors).To(BeEmpty())
+				g.Expect(HasErrors(stored)).To(Equal(host.after.State.ConfigError == portInUse))
+				g.Expect(stored.Applying).To(HaveValue(BeZero()))
+			})
+		}
+	}
+}
+
+func TestTheErrorOfASilentCollectorOutlastsAChangeToAnotherPipeline(t *testing.T) {
+	tracker := new(Tracker)
+	guilty := newSuspect("guilty", `local.fiel "a" { }`)
+	other := newSuspect("other", validFile)
+	var stored *fleetmanagementv1alpha1.PipelineCollectors
+	for _, after := range []time.Duration{time.Hour, 2 * time.Hour, 3 * time.Hour} {
+		listed := changedAt.Add(after)
+		pipelines := slices.Values([]fleetclient.Pipeline{guilty, editedAfter(other, after-10*time.Minute)})
+		collectors := slices.Values([]fleetclient.Collector{
+			newCollector("silent", "FAILED", unknownComponent, time.Hour), newCollector("healthy", "APPLIED", "", after),
+		})
+		stored = Count(guilty, collectors, listed, tracker.Causes(listedAt(listed), pipelines, collectors), stored)
+		NewWithT(t).Expect(Condition(stored).Reason).To(Equal("CollectorsFailed"), "after %s", after)
+	}
 }

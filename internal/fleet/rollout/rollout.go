@@ -6,7 +6,8 @@
 // A collector reports one state for all of its pipelines, without a timestamp. If an error counted against all of them, one invalid
 // pipeline would make the others appear to fail. The state can also be older than a change, a failed poll replaces the error, and a
 // restart of Candor loses the attribution. A report therefore counts only some time after a change, and an error stays in the Pipeline's
-// status until a report disproves it.
+// status until a report disproves it. A collector that has stopped or fallen silent sends no such report, so its error ends with a change
+// that can have fixed it.
 package rollout
 
 import (
@@ -62,8 +63,9 @@ func getAttribute(c *fleetclient.Collector, key string) string {
 	return c.LocalAttributes[key]
 }
 
-// stateRequirements explains why a collector might not report its state.
-const stateRequirements = "State reporting requires version 2 of the Fleet Management API and Alloy 1.12 or later."
+// stateRequirements lists why a collector might not report its state.
+const stateRequirements = "Check whether the collectors have crashed or have never started, " +
+	"and that you use Alloy 1.12 or later with version 2 of the Fleet Management API."
 
 // Condition derives the Applied condition from a pipeline's collector counts.
 func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
@@ -96,7 +98,7 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	case c.Lost > (polling+c.Lost)/lossDivisor:
 		condition.Status = metav1.ConditionUnknown
 		condition.Reason = fleetmanagementv1alpha1.ReasonStateNotReported
-		condition.Message = fmt.Sprintf("%d of %d collectors have stopped contacting Fleet Management since the pipeline changed. "+
+		condition.Message = fmt.Sprintf("%d of %d collectors stopped contacting Fleet Management soon after the pipeline changed. "+
 			"Check whether the pipeline has stopped them, for example by exhausting their memory.", c.Lost, c.Matched)
 	case isTolerated(polling-*c.Applied, polling):
 		condition.Status = metav1.ConditionTrue

@@ -36,7 +36,7 @@ func newCollector(id, config, message string, after time.Duration) fleetclient.C
 func countCollectors(collectors ...fleetclient.Collector) *fleetmanagementv1alpha1.PipelineCollectors {
 	pipelines := []fleetclient.Pipeline{newPipeline(), newSuspect("2", `loki.echo "a" { }`)}
 	pipelines[0].Contents = `local.fiel "a" { }`
-	causes := new(Tracker).Causes(changedAt, slices.Values(pipelines), slices.Values(collectors))
+	causes := new(Tracker).Causes(listedAt(changedAt), slices.Values(pipelines), slices.Values(collectors))
 	return Count(pipelines[0], slices.Values(collectors), changedAt, causes, nil)
 }
 
@@ -226,7 +226,7 @@ func TestAppliedIsAGateForARollout(t *testing.T) {
 		"a component's request has failed":   {failed("502:1: Failed to build component: 502 Bad Gateway"), "CollectorsFailed", ""},
 	} {
 		pipeline, collectors, listed := newPipeline("ring!=0"), slices.Values(test.collectors), changedAt.Add(time.Hour)
-		causes := new(Tracker).Causes(listed, slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
+		causes := new(Tracker).Causes(listedAt(listed), slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
 		condition := Condition(Count(pipeline, collectors, listed, causes, nil))
 		NewWithT(t).Expect(condition).To(And(HaveField("Reason", test.reason), HaveField("Message", ContainSubstring(test.message))), name)
 	}
@@ -237,15 +237,16 @@ func TestAnErrorOnDifferentLinesIsOneError(t *testing.T) {
 	NewWithT(t).Expect(counts.Errors).To(ConsistOf(fleetmanagementv1alpha1.PipelineError{Message: unknownComponent, Collectors: 2, ExampleCollectorID: "a"}))
 }
 
-func TestAPipelineIsNotAppliedIfManyCollectorsStopAfterItsChange(t *testing.T) {
+func TestAPipelineIsNotAppliedIfManyCollectorsStopSoonAfterItsChange(t *testing.T) {
 	for name, test := range map[string]struct {
-		running, stoppedBefore, stoppedAfter, started int
-		want                                          metav1.ConditionStatus
+		running, stoppedBefore, stoppedAfter, stoppedLater, started int
+		want                                                        metav1.ConditionStatus
 	}{
 		"one survives":                     {running: 1, stoppedAfter: 99, want: metav1.ConditionUnknown},
 		"more than a tenth stop":           {running: 89, stoppedAfter: 11, want: metav1.ConditionUnknown},
 		"a tenth stop":                     {running: 90, stoppedAfter: 10, want: metav1.ConditionTrue},
 		"they stopped before the change":   {running: 1, stoppedBefore: 99, want: metav1.ConditionTrue},
+		"they stop long after the change":  {running: 1, stoppedLater: 99, want: metav1.ConditionTrue},
 		"earlier stops hide no later ones": {running: 1, stoppedBefore: 99, stoppedAfter: 5, want: metav1.ConditionUnknown},
 		"a rollout replaces all Pods":      {stoppedAfter: 100, started: 100, want: metav1.ConditionTrue},
 		"few of the replacements survive":  {stoppedAfter: 100, started: 5, want: metav1.ConditionUnknown},
@@ -261,8 +262,12 @@ func TestAPipelineIsNotAppliedIfManyCollectorsStopAfterItsChange(t *testing.T) {
 		add(test.running, -time.Hour, time.Hour)
 		add(test.stoppedBefore, -time.Hour, -time.Minute)
 		add(test.stoppedAfter, -time.Hour, time.Minute)
+		add(test.stoppedLater, -time.Hour, silence)
 		add(test.started, time.Minute, time.Hour)
 		condition := Condition(Count(newPipeline(), slices.Values(collectors), changedAt.Add(time.Hour), Causes{}, nil))
 		NewWithT(t).Expect(condition.Status).To(Equal(test.want), name)
 	}
 }
+
+// listedAt returns the times of two lists that were requested together.
+func listedAt(listed time.Time) ListTimes { return ListTimes{Collectors: listed, Pipelines: listed} }

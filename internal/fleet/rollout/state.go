@@ -41,7 +41,7 @@ func stateOf(c *fleetclient.Collector, changed, listed time.Time) state {
 		return rejecting
 	case hasPolled && hasRejected(c), hasPolled && c.State.Config == fleetclient.ConfigApplying:
 		return loading // even if the collector is silent, because the pipeline may have stopped it
-	case !c.State.LastSeen.IsZero() && listed.Sub(c.State.LastSeen) >= silence:
+	case isSilent(c, listed):
 		return silent
 	case c.State.Config == "":
 		return notReported
@@ -52,6 +52,10 @@ func stateOf(c *fleetclient.Collector, changed, listed time.Time) state {
 	default:
 		return loading
 	}
+}
+
+func isSilent(c *fleetclient.Collector, listed time.Time) bool {
+	return !c.State.LastSeen.IsZero() && listed.Sub(c.State.LastSeen) >= silence
 }
 
 // lastChange returns the time since which c may have received the current version of a pipeline. The pipeline has the given matchers, and

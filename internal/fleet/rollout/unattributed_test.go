@@ -63,7 +63,7 @@ func TestAnUnattributedErrorEndsOnlyWithEvidence(t *testing.T) {
 	}
 }
 
-func TestTheErrorOfAStoppedCollectorEndsWithAChangeToItsConfiguration(t *testing.T) {
+func TestTheErrorOfAStoppedOrSilentCollectorEndsWithAChangeToItsConfiguration(t *testing.T) {
 	type all = []fleetclient.Pipeline
 	innocent := newSuspect("innocent", validFile)
 	broken := newSuspect("broken", `local.fiel "a" { }`)
@@ -78,21 +78,28 @@ func TestTheErrorOfAStoppedCollectorEndsWithAChangeToItsConfiguration(t *testing
 		"nothing changes":                      {all{innocent, broken}, true},
 		"another collector's pipeline changes": {all{innocent, broken, unrelated}, true},
 		"the cause is edited":                  {all{innocent, editedAfter(broken, 2*time.Hour)}, false},
+		"its last poll fetches that edit":      {all{innocent, editedAfter(broken, time.Hour-time.Second)}, false},
+		"it has rejected that edit too":        {all{innocent, editedAfter(broken, 55*time.Minute)}, true},
 		"the cause is disabled":                {all{innocent, disabled}, false},
 		"the cause is deleted":                 {all{innocent}, false},
 	} {
-		t.Run(name, func(t *testing.T) {
-			tracker := new(Tracker)
-			list := []fleetclient.Collector{newCollector("a", "FAILED", unknownComponent, time.Hour)}
-			collectors := slices.Values(list)
-			listed := changedAt.Add(time.Hour)
-			stored := Count(innocent, collectors, listed, tracker.Causes(listed, slices.Values(all{innocent, broken}), collectors), nil)
+		for _, unregisters := range []bool{true, false} {
+			t.Run(fmt.Sprint(name, ", unregisters: ", unregisters), func(t *testing.T) {
+				tracker := new(Tracker)
+				list := []fleetclient.Collector{newCollector("a", "FAILED", unknownComponent, 50*time.Minute)}
+				collectors := slices.Values(list)
+				listed := changedAt.Add(50 * time.Minute)
+				stored := Count(innocent, collectors, listed, tracker.Causes(listedAt(listed), slices.Values(all{innocent, broken}), collectors), nil)
 
-			list[0] = markedInactive(list[0])
-			listed = changedAt.Add(3 * time.Hour)
-			counts := Count(innocent, collectors, listed, tracker.Causes(listed, slices.Values(test.pipelines), collectors), stored)
-			NewWithT(t).Expect(HasErrors(counts)).To(Equal(test.isKept))
-		})
+				list[0].State.LastSeen = changedAt.Add(time.Hour)
+				if unregisters {
+					list[0] = markedInactive(list[0])
+				}
+				listed = changedAt.Add(3 * time.Hour)
+				counts := Count(innocent, collectors, listed, tracker.Causes(listedAt(listed), slices.Values(test.pipelines), collectors), stored)
+				NewWithT(t).Expect(HasErrors(counts)).To(Equal(test.isKept))
+			})
+		}
 	}
 }
 

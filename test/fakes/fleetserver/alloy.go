@@ -59,9 +59,14 @@ func (s *Server) StartAlloy(id string, alloy Alloy) {
 // StopAlloy stops the process of a collector. The server keeps the last report.
 func (s *Server) StopAlloy(id string) {
 	s.EditCollector(id, func(c *collectorv1.Collector) { c.MarkedInactiveAt = s.now() })
+	s.KillAlloy(id)
+}
 
+// KillAlloy ends the process of a collector before it can unregister, as the loss of its host does. The collector stays active.
+func (s *Server) KillAlloy(id string) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
+	s.runProcesses()
 	delete(s.processes, id)
 }
 
