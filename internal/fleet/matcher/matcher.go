@@ -44,12 +44,6 @@ type Matcher struct {
 // Name returns the attribute name. The alias "collector.id" is normalized to CollectorID.
 func (m Matcher) Name() string { return m.name }
 
-// Operator returns the operator.
-func (m Matcher) Operator() Operator { return m.op }
-
-// Value returns the unquoted value or regular expression.
-func (m Matcher) Value() string { return m.value }
-
 // Matches reports whether value satisfies m. If the attribute is missing, pass an empty string.
 func (m Matcher) Matches(value string) bool {
 	switch m.op {

@@ -71,7 +71,7 @@ func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, 
 	if name == collectorIDLowerCase {
 		name = CollectorID
 	}
-	g.Expect([]string{ours.Name(), string(ours.Operator()), ours.Value()}).To(Equal([]string{name, theirs.Type.String(), theirs.Value}), "%q", text)
+	g.Expect([]string{ours.Name(), string(ours.op), ours.value}).To(Equal([]string{name, theirs.Type.String(), theirs.Value}), "%q", text)
 	return ours, theirs.Matches, true
 }
 
@@ -127,7 +127,7 @@ func TestOnlyEqualMatchersShareACanonicalForm(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		p := parts{m.Name(), string(m.Operator()), m.Value()}
+		p := parts{m.Name(), string(m.op), m.value}
 		if other, known := seen[m.Canonical()]; known {
 			g.Expect(other).To(Equal(p))
 		}

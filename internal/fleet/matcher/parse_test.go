@@ -144,8 +144,8 @@ func TestParseAllReportsEveryInvalidMatcher(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(all).To(HaveLen(2))
 	g.Expect(all[1].Name()).To(Equal("c"))
-	g.Expect(all[1].Operator()).To(Equal(OpNotEqual))
-	g.Expect(all[1].Value()).To(Equal("d"))
+	g.Expect(all[1].op).To(Equal(OpNotEqual))
+	g.Expect(all[1].value).To(Equal("d"))
 }
 
 func TestCanonicalSetIgnoresOrderFormattingAndDuplicates(t *testing.T) {

@@ -6,7 +6,6 @@ package matcher
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 )
 
@@ -49,17 +48,4 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 		}
 	}
 	return len(s.matchers) > 0
-}
-
-// Keys returns the sorted names of the attributes required by the matchers. The `wildcard` result is true if a collector can be selected
-// even if it has none of these attributes. This is the case if s lists IDs or if its matchers require no attributes.
-func (s Selector) Keys() (keys []string, wildcard bool) {
-	for _, m := range s.matchers {
-		if m.name != CollectorID && !m.Matches("") {
-			keys = append(keys, m.name)
-		}
-	}
-	slices.Sort(keys)
-	keys = slices.Compact(keys)
-	return keys, len(s.ids) > 0 || len(keys) == 0 && len(s.matchers) > 0
 }

@@ -42,34 +42,3 @@ func TestCompileReportsEveryInvalidItem(t *testing.T) {
 	_, err := Compile([]string{"a=b", "a=="}, []string{"x", " "})
 	NewWithT(t).Expect(err).To(MatchError(match.Substrings(`matchers[1] "a=="`, "collectorIDs[1]")))
 }
-
-func TestSelectorKeys(t *testing.T) {
-	for name, test := range map[string]struct {
-		matchers, ids []string
-		keys          []string
-		wildcard      bool
-	}{
-		"matchers that require an attribute":                   {[]string{"b=x", "a=~.+", "b!=y"}, nil, []string{"a", "b"}, false},
-		"a negated matcher and one that requires an attribute": {[]string{"a=x", "b!=y"}, nil, []string{"a"}, false},
-		"only a negated matcher":                               {[]string{"b!=y"}, nil, nil, true},
-		"a negated matcher that requires an attribute":         {[]string{`b!=""`}, nil, []string{"b"}, false},
-		"an expression that matches a missing attribute":       {[]string{"a=~.*"}, nil, nil, true},
-		"an empty value":                      {[]string{`a=""`}, nil, nil, true},
-		"only IDs":                            {nil, []string{"x"}, nil, true},
-		"IDs and matchers":                    {[]string{"a=x"}, []string{"x"}, []string{"a"}, true},
-		"only a matcher for the collector ID": {[]string{"collector.id=x"}, nil, nil, true},
-		"matchers for the collector ID and an attribute": {[]string{"collector.id=x", "a=x"}, nil, []string{"a"}, false},
-		"an empty selector": {nil, nil, nil, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			s, err := Compile(test.matchers, test.ids)
-			g.Expect(err).NotTo(HaveOccurred())
-			keys, wildcard := s.Keys()
-			g.Expect(keys).To(Equal(test.keys))
-			g.Expect(wildcard).To(Equal(test.wildcard))
-			matchesWithoutAttributes := s.Matches("x", func(string) string { return "" })
-			g.Expect(matchesWithoutAttributes && !wildcard).To(BeFalse())
-		})
-	}
-}
