@@ -28,16 +28,11 @@ func collector(id string, remote pairs) *collectorv1.Collector {
 	}
 }
 
-func TestCollectorLifecycle(t *testing.T) {
+func TestAnUpdateReplacesAnExistingCollector(t *testing.T) {
 	inBothCodecs(t, fleetserver.Options{}, func(t *testing.T, f *fixture) {
 		g := NewWithT(t)
 		expectError(t, connect.CodeNotFound, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: "a"})
-		expectError(t, connect.CodeInvalidArgument, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{})
-		created := mustCall(t, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("a", pairs{"team": "x"})})
-		g.Expect(created.GetEnabled()).To(BeTrue())
-		g.Expect(created.GetLocalAttributes()).To(BeEmpty(), "local attributes come from collectors only")
-		g.Expect(created.GetCreatedAt().AsTime()).To(Equal(noon))
-		expectError(t, connect.CodeAlreadyExists, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("a", nil)})
+		f.PutCollector(collector("a", pairs{"team": "x"}))
 
 		f.clock.SetTime(noon.Add(time.Minute))
 		updated := mustCall(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: &collectorv1.Collector{Id: "a", Enabled: proto.Bool(false)}})
@@ -46,9 +41,6 @@ func TestCollectorLifecycle(t *testing.T) {
 		g.Expect(updated.GetEnabled()).To(BeFalse())
 		g.Expect(updated.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
 		expectError(t, connect.CodeNotFound, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: collector("b", nil)})
-
-		mustCall(t, f.collectors.DeleteCollector, &collectorv1.DeleteCollectorRequest{Id: "a"})
-		expectError(t, connect.CodeNotFound, f.collectors.DeleteCollector, &collectorv1.DeleteCollectorRequest{Id: "a"})
 	})
 }
 
@@ -95,7 +87,6 @@ func TestRemoteAttributesHaveLimits(t *testing.T) {
 				return
 			}
 			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(c.wantError)))
-			expectError(t, connect.CodeInvalidArgument, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("new", c.remote)})
 		})
 	}
 }
@@ -130,30 +121,4 @@ func TestCollectorsAreListedByMatchers(t *testing.T) {
 	for _, bad := range []string{"env", "env=a,b=c", "{env=a}", "env=" + strings.Repeat("x", 197)} {
 		expectError(t, connect.CodeInvalidArgument, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{Matchers: []string{bad}})
 	}
-}
-
-func TestBulkDeleteIsAtomic(t *testing.T) {
-	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
-	f.PutCollectors(3, func(i int) *collectorv1.Collector { return collector(strconv.Itoa(i), nil) })
-	expectError(t, connect.CodeInvalidArgument, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{})
-	expectError(t, connect.CodeNotFound, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{Ids: []string{"0", "9"}})
-	g.Expect(f.Collectors()).To(HaveLen(3))
-	mustCall(t, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{Ids: []string{"0", "2"}})
-	g.Expect(f.Collectors()).To(HaveLen(1))
-}
-
-func TestAttributesAreListedWithTheirValues(t *testing.T) {
-	f := start(t, fleetserver.Options{})
-	f.PutCollector(collector("a", pairs{"team": "y"}))
-	f.PutCollector(collector("b", pairs{"team": "x"}))
-	f.PutCollector(collector("c", pairs{"team": "x"}))
-	listed := mustCall(t, f.collectors.ListCollectorAttributes, &collectorv1.ListCollectorAttributesRequest{})
-	NewWithT(t).Expect(proto.Equal(listed, &collectorv1.ListCollectorAttributesResponse{
-		LocalAttributes: map[string]*collectorv1.Attributes{
-			"collector.os": {Values: []*collectorv1.Value{{Value: "linux"}}},
-			"env":          {Values: []*collectorv1.Value{{Value: "local"}}},
-		},
-		RemoteAttributes: map[string]*collectorv1.Attributes{"team": {Values: []*collectorv1.Value{{Value: "x"}, {Value: "y"}}}},
-	})).To(BeTrue(), "%v", listed)
 }

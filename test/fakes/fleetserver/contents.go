@@ -58,8 +58,7 @@ func formatContents(configType pipelinev1.ConfigType, contents string) (string, 
 	}
 }
 
-// checkSource validates a pipeline's source. A source with a type must also have a namespace, because SyncPipelines deletes pipelines by
-// namespace.
+// checkSource validates a pipeline's source. A source with a type must also have a namespace.
 func checkSource(source *pipelinev1.PipelineSource) error {
 	switch kind := source.GetType(); {
 	case kind < 0 || kind > sourceTypeGrafana:

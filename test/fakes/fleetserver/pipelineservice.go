@@ -5,7 +5,6 @@ package fleetserver
 
 import (
 	"context"
-	"slices"
 
 	"connectrpc.com/connect"
 	"github.com/grafana/alloy/syntax/scanner"
@@ -14,7 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// pipelineService implements PipelineService, except for the internal CreateAlloyPipelines procedure.
+// pipelineService implements the procedures of PipelineService that Candor calls.
 type pipelineService struct {
 	pipelinev1connect.UnimplementedPipelineServiceHandler
 	server *Server
@@ -155,45 +154,4 @@ func (p pipelineService) DeletePipeline(_ context.Context, request *connect.Requ
 	}
 	p.server.pipelines.remove(existing, p.server.now())
 	return connect.NewResponse(&pipelinev1.DeletePipelineResponse{}), nil
-}
-
-// SyncPipelines implements PipelineService. It atomically replaces all pipelines that belong to a source. Pipelines are matched by name.
-func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Request[pipelinev1.SyncPipelinesRequest]) (*connect.Response[pipelinev1.SyncPipelinesResponse], error) {
-	source := request.Msg.GetSource()
-	if source.GetType() == pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED {
-		return nil, invalidArgument("source is required")
-	}
-	if err := checkSource(source); err != nil {
-		return nil, err
-	}
-	accepted := map[string]bool{}
-	validated := make([]*pipelinev1.Pipeline, 0, len(request.Msg.GetPipelines()))
-	for _, given := range request.Msg.GetPipelines() {
-		given = proto.CloneOf(given)
-		given.Source = source
-		next, err := p.server.normalize(given)
-		if err != nil {
-			return nil, err
-		}
-		if accepted[next.GetName()] {
-			return nil, invalidArgument("pipeline %q is specified twice", next.GetName())
-		}
-		accepted[next.GetName()] = true
-		validated = append(validated, next)
-	}
-	p.server.mutex.Lock()
-	defer p.server.mutex.Unlock()
-	state := &p.server.pipelines
-	for _, existing := range slices.Clone(state.list()) {
-		if proto.Equal(existing.GetSource(), source) && !accepted[existing.GetName()] {
-			state.remove(existing, p.server.now())
-		}
-	}
-	for _, next := range validated {
-		existing := state.byName(next.GetName())
-		next.Id = nil
-		state.setIDAndTimestamps(next, existing, p.server.now())
-		state.store(next, existing, p.server.now())
-	}
-	return connect.NewResponse(&pipelinev1.SyncPipelinesResponse{}), nil
 }

@@ -1,8 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleetserver is a fake Grafana Fleet Management server for tests. It implements version 1 of PipelineService and CollectorService
-// over Connect, the version 2 endpoint for listing collectors, and TenantService/GetLimits. It records requests and can simulate failures:
+// Package fleetserver is a fake Grafana Fleet Management server for tests. It implements the procedures that Candor calls: parts of
+// version 1 of PipelineService and CollectorService over Connect, the version 2 endpoint for listing collectors, and
+// TenantService/GetLimits. It records requests and can simulate failures:
 //
 //	server := fleetserver.New(fleetserver.Options{Username: "123", Password: "secret"})
 //	defer server.Close()
