@@ -411,7 +411,11 @@ func (s *simulation) check() {
 		s.recordBlame(p)
 
 		if hasRecovered {
-			expect("no Finding", len(p.status.Errors) == 0)
+			// A Finding also stays open while collectors owe a result, which a broken host in a small fleet always does.
+			owesResult := condition.Reason == fleetmanagementv1alpha1.ReasonApplying ||
+				condition.Reason == fleetmanagementv1alpha1.ReasonErrorsUnattributed
+			isOpen := len(p.status.Errors) > 0 || (owesResult && !s.hasBrokenHost)
+			expect("no Finding", !isOpen)
 			expect("no alert", !slices.ContainsFunc(p.status.UnattributedErrors, isFromWorkingHost))
 		}
 		if hasRecovered && p.isFinished && !p.hasLostCollector {
