@@ -241,6 +241,13 @@ type Tracking struct {
 	// +optional
 	End WorkloadEnd `json:"end,omitzero"`
 
+	// images lists the images that the container has run without another one beside them, latest first. This field is unset if only
+	// evidence.artifact is known.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=6
+	Images []Artifact `json:"images,omitempty"`
+
 	// rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
 	// the container has moved to its from image again.
 	// +optional

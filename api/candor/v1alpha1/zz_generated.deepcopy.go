@@ -2770,6 +2770,11 @@ func (in *Tracking) DeepCopyInto(out *Tracking) {
 	}
 	in.RunStartTime.DeepCopyInto(&out.RunStartTime)
 	out.End = in.End
+	if in.Images != nil {
+		in, out := &in.Images, &out.Images
+		*out = make([]Artifact, len(*in))
+		copy(*out, *in)
+	}
 	if in.Rollbacks != nil {
 		in, out := &in.Rollbacks, &out.Rollbacks
 		*out = make([]Rollback, len(*in))

@@ -1276,6 +1276,36 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  images:
+                    description: |-
+                      images lists the images that the container has run without another one beside them, latest first. This field is unset if only
+                      evidence.artifact is known.
+                    items:
+                      description: Artifact is a scanned container image.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    maxItems: 6
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings

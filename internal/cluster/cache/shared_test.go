@@ -27,3 +27,11 @@ func TestCachedFindingsShareOnlyEqualContent(t *testing.T) {
 	g.Expect(suppressed.Spec.Evidence.Suppressed).To(BeEquivalentTo(1))
 	g.Expect(first.Spec.Evidence.Suppressed).To(BeZero())
 }
+
+func TestCachedFindingsKeepTheirImagesAndRollbacks(t *testing.T) {
+	earlier, later := candorv1alpha1.Artifact{Repository: "web", Tag: "1"}, candorv1alpha1.Artifact{Repository: "web", Tag: "2"}
+	tracking := candorv1alpha1.Tracking{Images: []candorv1alpha1.Artifact{earlier, later}, Rollbacks: []candorv1alpha1.Rollback{{From: later}}}
+	f := &candorv1alpha1.Finding{Spec: candorv1alpha1.FindingSpec{Tracking: *tracking.DeepCopy()}}
+
+	NewWithT(t).Expect(TransformFinding(f)).To(HaveField("Spec.Tracking", tracking))
+}

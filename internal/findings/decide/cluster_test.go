@@ -17,6 +17,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/diff"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -56,6 +57,10 @@ type fakeCluster struct {
 	finished     time.Time
 	unprovenFor  time.Duration
 	memo         *Memo
+	isMoving     bool
+	// renamesImageLater allows a second write. If a StatefulSet's new image adds entries while the old one runs, the first write adds them,
+	// and the second names the new image.
+	renamesImageLater bool
 
 	finding *candorv1alpha1.Finding
 	others  []*candorv1alpha1.Finding
@@ -99,6 +104,7 @@ func (c *fakeCluster) input() Input {
 		Type:     c.reportType,
 		Policies: c.policies, Rules: suppression.NewRules(suppression.Resources{Suppressions: c.suppressions}, 0),
 		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c, Exploits: c.exploits,
+		IsMoving: c.isMoving,
 	}
 	in.Filter, in.IsGoverned = policy.FilterFor(c.policies, "trivy")
 	view, err := reader.Reader{Cluster: c}.Read(c.t.Context(), in.Type, in.ID)
@@ -136,13 +142,20 @@ func (c *fakeCluster) reconcile() {
 	if !result.IsUnproven {
 		c.unprovenFor = 0
 	}
+	c.isMoving = result.IsMoving
 	again, err := Next(cached(c.finding), c.input())
 	g.Expect(err).NotTo(HaveOccurred())
 	c.last = again
 	if hasRecurred := wasEnded && c.finding.Spec.Observed == stillPresent; hasRecurred && again.Finding != nil {
 		again.Finding.Spec.ObservedReason = c.finding.Spec.ObservedReason // an open Finding describes the same gap in other words
 	}
-	g.Expect(again.Finding == nil || IsUnchanged(cached(c.finding), again.Finding)).To(BeTrue(), "a second call changes the Finding")
+	if c.renamesImageLater && again.Finding != nil && again.Finding.Spec.Evidence.Artifact != c.finding.Spec.Evidence.Artifact {
+		c.reconcile()
+		return
+	}
+	if again.Finding != nil && !IsUnchanged(cached(c.finding), again.Finding) {
+		c.t.Fatalf("a second call changes the Finding:\n%s", diff.Diff(cached(c.finding).Spec, cached(again.Finding).Spec))
+	}
 }
 
 // cached returns f as the manager's cache holds it.

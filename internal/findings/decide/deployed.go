@@ -49,8 +49,7 @@ func (s *step) recentStartTime() time.Time {
 	if isScaledToZero := s.HasRevisions() && !s.HasReplicas; isScaledToZero {
 		return time.Time{}
 	}
-	containers, err := s.Lookup.StartedContainers(s.maxPodAge())
-	s.lookedUp(err)
+	containers := s.startedContainers()
 	start := s.Now // a scan can be faster than the first Pod
 	for i, container := range containers {
 		images := s.RunningImages(containers[i : i+1])

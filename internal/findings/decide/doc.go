@@ -16,6 +16,8 @@
 //     affected images and replaced revisions. Only the last affected image makes the Finding recur without a report, because the stored
 //     entries describe no other image.
 //
+// Next also records rollbacks, whatever they do to the entries. rollbacks.go has those rules.
+//
 // The Memo holds hashes, because the selected entries would cost about 20 KiB for each image. A Finding that changes is computed without
 // the Memo, which is cheap compared with the write.
 package decide

@@ -31,6 +31,8 @@ type Input struct {
 	Policies   []candorv1alpha1.SignalPolicy
 	Rules      suppression.Rules
 	Exploits   exploits.Data
+	// IsMoving is true if MayHaveMoved was true for one of the workload's Pods, and every Result since then had IsMoving set.
+	IsMoving bool
 	// UnprovenFor is how long every Result for the identity has been unproven. The grace period is over when it reaches Grace.
 	UnprovenFor, Grace time.Duration
 	// NewsWindow is how long changes are collected for one message. A new Finding inherits no ID that is younger, so that the message
@@ -71,6 +73,8 @@ type Result struct {
 	Changes history.Changes
 	// IsUnproven is true if the reports neither confirm nor refute some of the Finding's IDs.
 	IsUnproven bool
+	// IsMoving is true if the container is moving to an image that has no report yet, so that the next call must read the Pods too.
+	IsMoving bool
 	// NextCheck is the time at which the result can change although the caches do not, or zero.
 	NextCheck time.Time
 }
@@ -90,6 +94,9 @@ type step struct {
 	podsByDigest map[string]string
 	// running is nil until the Pods are read. Use runningImages.
 	running sets.Set[reader.RunningImage]
+	// containers holds the containers of the Pods if hasReadContainers is true. Use startedContainers.
+	containers        []reader.StartedContainer
+	hasReadContainers bool
 
 	reportedIDs      sets.Set[string]
 	results          map[string]checkResult

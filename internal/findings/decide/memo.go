@@ -44,7 +44,7 @@ func (m *Memo) Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 		return Result{Finding: current, NextCheck: nextCheck}.checkedAtExpiry(&in), nil
 	}
 	s := newStep(current, in)
-	result, err := s.apply(s.judge())
+	result, err := s.followImages(s.apply(s.judge()))
 	if !s.hasLookedUp && !result.IsUnproven && IsUnchanged(current, result.Finding) {
 		m.put(key, in, result.NextCheck)
 	}
@@ -57,7 +57,7 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 	switch {
 	case current == nil || current.Spec.Observed != candorv1alpha1.OutcomeStillPresent:
 		return false
-	case !in.IsGoverned || in.Gap != nil || in.HasPodRevisions || len(in.Reports()) != 1:
+	case !in.IsGoverned || in.Gap != nil || in.IsMoving || in.HasPodRevisions || len(in.Reports()) != 1:
 		return false
 	case in.Report.Content == findings.Content{} || in.isExpired() || in.isScanOutdated() || in.IsOver(in.Now):
 		return false
@@ -89,6 +89,7 @@ func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte,
 	}
 	inputs.Spec.Source = candorv1alpha1.Source{Provider: in.ID.Provider, Container: in.ID.Container}
 	inputs.Spec.History, inputs.Spec.Tracking.InheritedFrom = nil, ""
+	inputs.Spec.Tracking.Images = firstOrNil(current.Spec.Tracking.Images, 1) // The earlier ones matter only for a report about another image.
 	subject := suppression.Subject{Finding: current}
 	for i := range in.Rules {
 		r := &in.Rules[i]

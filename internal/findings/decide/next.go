@@ -28,7 +28,7 @@ const RolloutTime = 10 * time.Minute
 // unchanged package or have no result. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
-	result, err := s.apply(s.noteOutdatedScan(s.doubtExpired(s.judge())))
+	result, err := s.followImages(s.apply(s.noteOutdatedScan(s.doubtExpired(s.judge()))))
 	return result.checkedAtExpiry(&in), err
 }
 
@@ -283,7 +283,7 @@ func (s *step) judgeWithoutReport(workload presence) verdict {
 func (s *step) judgeResolved() verdict {
 	s.checkPodsOfResolved()
 	if pod := s.findUnscannedPod(s.spec.ReplacedDigest); pod != "" {
-		return recur(pod, s.spec.ReplacedDigest)
+		return s.recur(pod, s.spec.ReplacedDigest)
 	}
 	for _, digest := range s.spec.EarlierDigests {
 		if pod := s.findUnscannedPod(digest); pod != "" { // the Finding's entries are those of a later image, so it cannot recur
@@ -320,15 +320,22 @@ func (s *step) judgeDeleted() verdict {
 	s.checkPods(needsProof)
 	digest := digestOf(s.spec)
 	if pod := s.findUnscannedPod(digest); pod != "" {
-		return recur(pod, digest)
+		return s.recur(pod, digest)
 	}
 	return verdict{}
 }
 
 // recur reopens an ended Finding without a report, because a Pod runs the image that its entries came from. The IDs that were closed last
 // return.
-func recur(pod, digest string) verdict {
-	reason := fmt.Sprintf("Pod %s runs the image %s again. Deploy the fixed image by digest.", pod, digest)
+func (s *step) recur(pod, digest string) verdict {
+	affected := s.spec.Evidence.Artifact
+	reason := fmt.Sprintf("Pod %s runs the image %s again.", pod, cmp.Or(nameImage(affected, candorv1alpha1.Artifact{}), digest))
+
+	images := s.knownImages(s.spec)
+	wasFixedUnderSameTag := len(images) > 1 && hasSameName(images[0], affected)
+	if wasFixedUnderSameTag || s.isRebuilt() { // A node has used its own copy of the tag.
+		reason = fmt.Sprintf("Pod %s runs the image %s again. Deploy the fixed image by digest.", pod, digest)
+	}
 	return verdict{action: keepEvidence, outcome: candorv1alpha1.OutcomeStillPresent, reason: reason}
 }
 

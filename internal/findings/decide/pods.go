@@ -35,6 +35,7 @@ func (s *step) checkPods(isProofNeeded bool) {
 	}
 	s.podsByDigest = map[string]string{}
 	s.running = sets.New[reader.RunningImage]()
+	s.containers, s.hasReadContainers = nil, true
 	if !s.CanHavePods() {
 		return
 	}
@@ -42,7 +43,9 @@ func (s *step) checkPods(isProofNeeded bool) {
 	named, earlier := s.spec.Evidence.Artifact, s.EarlierImages(s.spec)
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
 		s.AddRunningPods(s.podsByDigest, pods)
-		s.running.Insert(s.RunningImages(reader.StartedContainers(pods))...)
+		started := reader.StartedContainers(pods)
+		s.containers = append(s.containers, started...)
+		s.running.Insert(s.RunningImages(started)...)
 		gap := s.CheckPods(s.Type, pods, named, isProofNeeded, earlier...)
 		switch {
 		case s.gap == nil:

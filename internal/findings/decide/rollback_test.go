@@ -63,7 +63,7 @@ func TestRollbackToAnEarlierImageIsStaleWhileTheCleanReportRemains(t *testing.T)
 	g.Expect(ReturningDigests(&c.finding.Spec)).To(ConsistOf("sha256:v0", "sha256:v1"))
 	c.runPod(0, "v0")
 	g.Expect(c.outcome()).To(Equal("Stale"))
-	g.Expect(c.finding.Spec.ObservedReason).To(ContainSubstring("sha256:v0"))
+	g.Expect(c.finding.Spec.ObservedReason).To(ContainSubstring("shop/web:v0"))
 }
 
 func TestRollbackWhileTheReportIsMissing(t *testing.T) {
@@ -86,9 +86,9 @@ func TestRollbackWhileTheReportIsMissing(t *testing.T) {
 	}
 }
 
-func TestResolvedFindingIsNotWrittenDuringARescanOrRolloutOrWithoutReplicas(t *testing.T) {
-	c := newResolvedDeployment(t)
-	NewWithT(t).Expect(c.writesDuring(func() {
+func TestResolvedFindingIsWrittenOnlyWhenARolloutIsComplete(t *testing.T) {
+	g, c := NewWithT(t), newResolvedDeployment(t)
+	g.Expect(c.writesDuring(func() {
 		c.deleteReport(3)
 		c.advance(grace / 2)
 		c.report(3, image("v3"))
@@ -96,7 +96,11 @@ func TestResolvedFindingIsNotWrittenDuringARescanOrRolloutOrWithoutReplicas(t *t
 		c.deleteReport(3)
 		c.advance(grace / 2)
 		c.report(4, image("v4"))
-		c.scaleToZero(3)
+	})).To(BeZero())
+
+	g.Expect(c.writesDuring(func() { c.scaleToZero(3) })).To(Equal(1), "a rollback must be able to name the new image")
+
+	g.Expect(c.writesDuring(func() {
 		c.scaleToZero(4)
 		c.deleteReport(4)
 		c.advance(2 * grace)

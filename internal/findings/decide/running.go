@@ -26,13 +26,21 @@ const maxImageIDs = 10
 // runningImages returns the images that the Pods run, sorted by ID. It reads the Pods unless checkPods has.
 func (s *step) runningImages() []reader.RunningImage {
 	if s.running == nil && s.ID.Container != "" {
-		containers, err := s.Lookup.StartedContainers(s.maxPodAge())
-		s.lookedUp(err)
-		s.running = sets.New(s.RunningImages(containers)...)
+		s.running = sets.New(s.RunningImages(s.startedContainers())...)
 	}
 	return slices.SortedFunc(maps.Keys(s.running), func(a, b reader.RunningImage) int {
 		return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Scanned.Digest, b.Scanned.Digest))
 	})
+}
+
+// startedContainers returns the containers that may belong to the workload. It reads the Pods at most once.
+func (s *step) startedContainers() []reader.StartedContainer {
+	if !s.hasReadContainers {
+		containers, err := s.Lookup.StartedContainers(s.maxPodAge())
+		s.containers, s.hasReadContainers = containers, true
+		s.lookedUp(err)
+	}
+	return s.containers
 }
 
 // maxPodAge returns how old a list of Pods may be. A new Finding has no fix to prove, so any list from after its scan will do. That saves

@@ -92,7 +92,11 @@ func (s *step) copyOrNewFinding() *candorv1alpha1.Finding {
 	if s.current == nil {
 		return &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: s.ID.Namespace, Name: s.ID.FindingName()}}
 	}
-	next := *s.current
+	return copyForUpdate(s.current)
+}
+
+func copyForUpdate(f *candorv1alpha1.Finding) *candorv1alpha1.Finding {
+	next := *f
 	next.Labels = maps.Clone(next.Labels)
 	if next.Spec.Evidence != nil {
 		next.Spec.Evidence = new(*next.Spec.Evidence)

@@ -66,6 +66,12 @@ func (c *fakeCluster) scaleToZero(revision int) {
 // the ReplicaSet.
 func (c *fakeCluster) runPod(ordinal int, build string) {
 	c.t.Helper()
+	c.runTag(ordinal, "latest", build)
+}
+
+// runTag is like runPod for any tag.
+func (c *fakeCluster) runTag(ordinal int, tag, build string) {
+	c.t.Helper()
 	owner := reader.Ref{Kind: c.kind, Name: c.name}
 	if c.kind == reader.DeploymentKind {
 		owner = c.subject(ordinal)
@@ -74,10 +80,13 @@ func (c *fakeCluster) runPod(ordinal int, build string) {
 	controller := metav1.OwnerReference{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}
 	c.pods[name] = corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{controller}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:latest", ImagePullPolicy: c.pullPolicy}}},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:" + tag, ImagePullPolicy: c.pullPolicy}}},
 		Status: corev1.PodStatus{
 			StartTime: new(metav1.NewTime(c.now)), ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: "shop/web@sha256:" + build}},
 		},
+	}
+	if c.finding != nil && MayHaveMoved(&c.finding.Spec, reader.StartedContainers([]corev1.Pod{c.pods[name]})[0]) {
+		c.isMoving = true
 	}
 	c.reconcile()
 }
@@ -157,6 +166,7 @@ func (c *fakeCluster) restart() {
 	c.t.Helper()
 	c.unprovenFor = 0
 	c.memo = &Memo{}
+	c.isMoving = false
 	c.reconcile()
 }
 

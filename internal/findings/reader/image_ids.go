@@ -64,6 +64,28 @@ func StartedContainers(pods []corev1.Pod) []StartedContainer {
 	return started
 }
 
+// Runs reports whether the container is known by its digest to run an image.
+func (c StartedContainer) Runs(image candorv1alpha1.Artifact) bool {
+	return image.Digest != "" && (c.ImageID == image.Digest || c.PinnedDigest == image.Digest)
+}
+
+// MayRun reports whether nothing in the Pod's spec rules out an image. Another ImageID does not, because a node can know an image by another
+// digest than the scanner.
+func (c StartedContainer) MayRun(image candorv1alpha1.Artifact) bool {
+	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
+	namesAnother := differ(c.Tag, image.Tag) || differ(c.PinnedDigest, image.Digest)
+	return c.Runs(image) || !namesAnother
+}
+
+// SelectContainers returns those containers that belong to the view, and to a revision that counts.
+func (v View) SelectContainers(containers []StartedContainer) []StartedContainer {
+	return slices.DeleteFunc(slices.Clone(containers), func(c StartedContainer) bool {
+		isWorkload := v.id.Kind == PodKind && v.id.Name == c.Pod
+		counts := isWorkload || v.controllers[c.Controller]
+		return c.Name != v.id.Container || !counts
+	})
+}
+
 func pullTime(pod *corev1.Pod, container string) time.Time {
 	alwaysPulls := func(c corev1.Container) bool { return c.Name == container && c.ImagePullPolicy == corev1.PullAlways }
 	if pod.Status.StartTime == nil || !slices.ContainsFunc(slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers), alwaysPulls) {

@@ -65,6 +65,8 @@ type Reconciler struct {
 	// unprovenSince maps identities to the time of the first of consecutive unproven results. The times are not persisted, because a
 	// report might have existed while the manager was down.
 	unprovenSince sync.Map
+	// moving holds the identities for which decide.Input.IsMoving is true.
+	moving sync.Map
 	// origins maps the identities of combined reports to the []reader.Origin of their entries. Storing all of them in the Finding would cost a
 	// write for each rollout.
 	origins sync.Map

@@ -91,6 +91,7 @@ func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, curren
 		return in, false, err
 	}
 	r.enqueueRelated(ctx, id, in.View)
+	_, in.IsMoving = r.moving.LoadAndDelete(id) // A later deletion could lose the next Pod's change.
 	if current != nil && in.Gap == nil && in.Report != nil {
 		remembered, _ := r.origins.Load(id)
 		origins, _ := remembered.([]reader.Origin)
@@ -140,8 +141,12 @@ func signalOf(in decide.Input, f *candorv1alpha1.Finding) *decide.Signal {
 	return signal
 }
 
-// remember keeps what the next Input needs from a result: since when it is unproven, and which reports the Finding's entries come from.
+// remember keeps what the next Input needs from a result: whether the container is moving, since when the result is unproven, and which
+// reports the Finding's entries come from.
 func (r *Reconciler) remember(in decide.Input, result decide.Result) {
+	if result.IsMoving {
+		r.moving.Store(in.ID, true)
+	}
 	if result.IsUnproven {
 		r.unprovenSince.LoadOrStore(in.ID, in.Now)
 	} else {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -30,7 +31,11 @@ import (
 var podFields = []string{
 	"metadata.deletionTimestamp", "status.phase", "status.containerStatuses.name", "status.containerStatuses.imageID",
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
+	"spec.containers.name", "spec.containers.image", "spec.initContainers.name", "spec.initContainers.image",
 }
+
+// moveDelay is how long the changes of a rollout's pods are collected.
+const moveDelay = 5 * time.Second
 
 // followedKinds lists the workloads, other than pods, that no cache holds.
 var followedKinds = []string{"CronJob", "DaemonSet", "StatefulSet"}
@@ -102,13 +107,27 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 		}
 	}
 	_, isWatched := findings.WorkloadKinds[workload.Kind]
-	for _, f := range r.listFindingsNamed(ctx, pod.GetNamespace(), workload.Name) {
+	named := r.listFindingsNamed(ctx, pod.GetNamespace(), workload.Name)
+	if len(named) == 0 {
+		return
+	}
+
+	var typed corev1.Pod
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(pod.Object, &typed) // The API server has validated the pod.
+	started := reader.StartedContainers([]corev1.Pod{typed})
+
+	for _, f := range named {
 		id := findings.IdentityOf(f)
 		_, isUnproven := r.unprovenSince.Load(id)
+		_, isMoving := r.moving.Load(id)
+		hasMoved := func(c reader.StartedContainer) bool { return decide.MayHaveMoved(&f.Spec, c) }
 		switch {
 		case id.Kind != workload.Kind || !findings.IsManaged(f):
-		case runsAnyOf(pod, id.Container, decide.ReturningDigests(&f.Spec)):
+		case slices.Contains(decide.ReturningDigests(&f.Spec), reader.RunningDigest(&typed, id.Container)):
 			r.queue.Add(id)
+		case isMoving || slices.ContainsFunc(started, hasMoved):
+			r.moving.Store(id, true)
+			r.queue.AddAfter(id, moveDelay)
 		case isUnproven || verify.HasEnded(f.Spec.Observed):
 			r.queue.AddAfter(id, decide.LongRecheck)
 		case !isWatched && hasFinished(pod): // only its pods show the end of a custom resource
@@ -120,12 +139,6 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 func hasFinished(pod *unstructured.Unstructured) bool {
 	phase, _, _ := unstructured.NestedString(pod.Object, "status", "phase")
 	return phase == string(corev1.PodSucceeded) || phase == string(corev1.PodFailed)
-}
-
-func runsAnyOf(object *unstructured.Unstructured, container string, digests []string) bool {
-	var pod corev1.Pod
-	return len(digests) > 0 && runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &pod) == nil &&
-		slices.Contains(digests, reader.RunningDigest(&pod, container))
 }
 
 // enqueueEnded enqueues all ended Findings. Unproven ones are checked periodically anyway.
