@@ -54,15 +54,20 @@ func subjectOfUpdate(u *candorv1alpha1.ImageUpdate) subject {
 	return subject{"ImageUpdate " + u.Namespace + "/" + u.Name, u.Generation, u.Status.Conditions}
 }
 
-// listUpdates omits the obsolete ImageUpdates, whose conditions no longer change.
-func (c *Cluster) listUpdates() []*candorv1alpha1.ImageUpdate {
-	var current []*candorv1alpha1.ImageUpdate
-	for i := range c.Updates.Items {
-		if u := &c.Updates.Items[i]; len(u.Spec.Containers) > 0 && u.Status.State != candorv1alpha1.UpdateObsolete {
-			current = append(current, u)
-		}
+// listAllUpdates includes the obsolete ImageUpdates, which show what has worked before a fix.
+func (c *Cluster) listAllUpdates() []*candorv1alpha1.ImageUpdate {
+	all := make([]*candorv1alpha1.ImageUpdate, len(c.Updates.Items))
+	for i := range all {
+		all[i] = &c.Updates.Items[i]
 	}
-	return current
+	return all
+}
+
+// listUpdates omits the obsolete ImageUpdates. Their conditions no longer change, so their problems may be gone.
+func (c *Cluster) listUpdates() []*candorv1alpha1.ImageUpdate {
+	return slices.DeleteFunc(c.listAllUpdates(), func(u *candorv1alpha1.ImageUpdate) bool {
+		return len(u.Spec.Containers) == 0 || u.Status.State == candorv1alpha1.UpdateObsolete
+	})
 }
 
 // addUpdates adds the ImageUpdates whose condition has one of the reasons.

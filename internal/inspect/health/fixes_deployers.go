@@ -20,10 +20,6 @@ import (
 func checkDeployers(c *Cluster, check *Check) {
 	check.addGap(c.Updates.Gap)
 	updates := c.listUpdates()
-	if len(updates) == 0 {
-		check.otherwise(Unused, "Candor looks for Flux and Argo CD once a policy enables fixes and an image is vulnerable.")
-		return
-	}
 	for _, u := range updates {
 		switch step := nextstep.Of(u); {
 		case step.Obstacle == nil:
@@ -33,8 +29,11 @@ func checkDeployers(c *Cluster, check *Check) {
 			check.add(Warning, subjectOfUpdate(u).name, obstacle.BeforeMerge(step.Obstacle).String())
 		}
 	}
-	if found := describeDeployers(updates); found != "" {
+	if found := describeDeployers(c.listAllUpdates()); found != "" {
 		check.add(OK, "", found)
+	}
+	if len(updates) == 0 {
+		check.otherwise(Unused, "Candor looks for Flux and Argo CD once a policy enables fixes and an image is vulnerable.")
 	}
 	check.otherwise(Unused, "Candor has found no Flux or Argo CD resource that deploys a vulnerable image.")
 }

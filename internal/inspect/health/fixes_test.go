@@ -96,3 +96,13 @@ func TestARefusedCandidateIsAWarningUnlessTheProposalFixesEverything(t *testing.
 	NewWithT(t).Expect(Run(withUpdates(t, refused+"proposal: {tag: v2}")).namesWith(Warning)).To(ConsistOf("Registries"))
 	NewWithT(t).Expect(Run(withUpdates(t, refused+"proposal: {tag: v2, removesAllFixable: true}")).Status).To(Equal(OK))
 }
+
+func TestAFixedImageStillShowsThatTheSearchWorks(t *testing.T) {
+	g := NewWithT(t)
+	c := withUpdates(t, "state: Obsolete, origin: {kind: HelmRelease, namespace: shop, name: db}, conditions: [{type: RegistryAvailable, status: 'True'}]")
+	c.Updates.Items[0].Spec.Containers = nil
+	g.Expect(Run(c).namesWith(OK)).To(ContainElements("Registries", "Deployers"))
+
+	c = withUpdates(t, "state: Obsolete, conditions: [{type: RegistryAvailable, status: 'False', reason: RegistryUnavailable}]")
+	g.Expect(Run(c).Status).To(Equal(OK), "the image needs no search any more")
+}

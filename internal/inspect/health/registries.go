@@ -18,12 +18,7 @@ import (
 func checkRegistries(c *Cluster, check *Check) {
 	check.addGap(c.Updates.Gap)
 	updates := c.listUpdates()
-	listed := sets.New[string]()
-	for _, u := range updates {
-		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
-			listed.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
-		}
-	}
+	reachesAnyRegistry := len(listSearchedRegistries(updates)) > 0
 
 	for _, u := range updates {
 		s := subjectOfUpdate(u)
@@ -36,7 +31,7 @@ func checkRegistries(c *Cluster, check *Check) {
 			switch found := s.find(conditionType); {
 			case slices.Contains(registryFailures, found.Reason):
 				fixes := findClusterFixes(c.ClusterPolicies.Items, u.Spec.ClusterPolicy)
-				check.add(rateRegistryFailure(found.Reason, fixes, len(listed) > 0), s.name, found.Message)
+				check.add(rateRegistryFailure(found.Reason, fixes, reachesAnyRegistry), s.name, found.Message)
 			case slices.Contains(registryLimits, found.Reason):
 				check.add(Warning, s.name, found.Message)
 			}
@@ -47,10 +42,23 @@ func checkRegistries(c *Cluster, check *Check) {
 		}
 	}
 
-	if len(listed) > 0 {
-		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(sets.List(listed))+".")
+	if searched := listSearchedRegistries(c.listAllUpdates()); len(searched) > 0 {
+		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(searched)+".")
+	}
+	if len(updates) == 0 { // Candor deletes an obsolete ImageUpdate after a day, so it may have searched before
+		check.otherwise(Unused, "Candor searches a registry while a policy enables fixes and an image is vulnerable.")
 	}
 	check.otherwise(Unused, "Candor has not searched for newer images.")
+}
+
+func listSearchedRegistries(updates []*candorv1alpha1.ImageUpdate) []string {
+	searched := sets.New[string]()
+	for _, u := range updates {
+		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
+			searched.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
+		}
+	}
+	return sets.List(searched)
 }
 
 // repeatsFailedSearch reports whether the Ready condition has the reason of the search. Any other failure of a registry postpones a scan.

@@ -10,11 +10,16 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
+// LacksPolicies reports whether the user cannot read all that decides which policies apply to a namespace.
+func (s *Snapshot) LacksPolicies() bool {
+	lacksSelection := s.Lacks.Has(Namespaces) && s.Policies.NeedsLabels()
+	return lacksSelection || s.Lacks.HasAny(Policies, ClusterPolicies)
+}
+
 // AreFixesOff reports whether a scanner has Findings in a namespace, and no policy enables fixes for any of them. An empty namespace stands
 // for all. The result is false if the user cannot read all that decides it.
 func (s *Snapshot) AreFixesOff(namespace string) bool {
-	lacksSelection := s.Lacks.Has(Namespaces) && s.Policies.NeedsLabels()
-	if lacksSelection || s.Lacks.HasAny(Policies, ClusterPolicies) {
+	if s.LacksPolicies() {
 		return false
 	}
 

@@ -149,7 +149,8 @@ func (r *read) addPolicies(ctx context.Context, s *Snapshot) {
 		s.addGaps(TopicPolicies, fmt.Sprintf(lacksLabels, "ClusterSignalPolicies"))
 	}
 	hasVulnerabilities := slices.ContainsFunc(s.Findings, func(f candorv1alpha1.Finding) bool { return triage.CanHaveCVEs(&f) })
-	reason := triage.DescribeMissingExploitData(s.OperatingPolicy)
+	s.LacksOperatingPolicy = r.lacks(OperatingPolicies) || len(r.invalid[OperatingPolicies]) > 0
+	reason := triage.DescribeMissingExploitData(s.OperatingPolicy, s.LacksOperatingPolicy)
 	s.KnowsExploits = reason == "" || slices.ContainsFunc(s.Findings, func(f candorv1alpha1.Finding) bool { return triage.HasExploits(&f) })
 	if reason != "" && hasVulnerabilities && !r.lacks(OperatingPolicies) {
 		s.addGaps(TopicExploits, "Exploit information may be incomplete. "+reason)

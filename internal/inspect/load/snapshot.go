@@ -37,6 +37,8 @@ type Snapshot struct {
 	IsManagerStopped bool
 	// KnowsExploits is true if the OperatingPolicy or a Finding shows that the cluster has exploit data.
 	KnowsExploits bool
+	// LacksOperatingPolicy is true if the OperatingPolicy may exist, but could not be read or decoded.
+	LacksOperatingPolicy bool
 
 	Gaps []Gap
 	// Listings has an element for each kind that was read.

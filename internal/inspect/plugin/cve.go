@@ -130,6 +130,8 @@ type searchResult struct {
 	updateGaps []string
 	// hasImageUpdates is true if Candor is known to search for updates.
 	hasImageUpdates bool
+	// searching counts the containers for which Candor has not finished that search.
+	searching int
 }
 
 // newSearchQuestion searches all reports and Findings that the user can read.
@@ -200,6 +202,7 @@ func mergeSearches(parts []searchResult) searchResult {
 		r.hasImageUpdates = r.hasImageUpdates || part.hasImageUpdates
 		r.items = append(r.items, part.items...)
 		r.searched += part.searched
+		r.searching += part.searching
 		r.fixed = append(r.fixed, part.fixed...)
 		r.historyGaps = append(r.historyGaps, part.historyGaps...)
 		for id, advisory := range part.advisories {
@@ -241,6 +244,8 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		verdict := "%s was not found in %s."
 		if len(g.listSearchGaps()) > 0 {
 			verdict = "%s cannot be ruled out in %s: the search has no match, but is incomplete."
+		} else if len(r.fixed) > 0 {
+			verdict = "%s is no longer found in %s."
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
@@ -363,12 +368,12 @@ func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time
 		return nil
 	}
 	fmt.Fprintln(w, "\nAlready fixed:")
-	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "FIRST SEEN", "FIXED"}}
+	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "FIRST SEEN", "FIXED", "FIXED BY"}}
 	for _, o := range fixed {
 		rows = append(rows, []string{
 			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner,
-			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now),
+			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now), o.FixedBy,
 		})
 	}
-	return printTable(w, withoutEmpty(rows, "OWNER"))
+	return printTable(w, withoutEmpty(rows, "OWNER", "FIXED BY"), "FIRST SEEN", "CONTAINER")
 }

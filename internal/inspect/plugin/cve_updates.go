@@ -33,6 +33,7 @@ func (r *searchResult) addUpdates(ctx context.Context, c *cluster) {
 
 	remedies := triage.NewRemedies(nextstep.NewIndex(updates, c.Time))
 	remedies.AddOccurrences(r.items, c.Findings)
+	r.searching = remedies.CountSearching()
 	for _, row := range remedies.Rows(c.Time) {
 		r.updates = append(r.updates, clusterUpdate{c.name, row})
 	}
@@ -71,7 +72,11 @@ func printRemedies(w io.Writer, r searchResult, affected int, flags string, now 
 	}
 
 	if slices.ContainsFunc(r.items, func(o triage.Occurrence) bool { return o.Update == "" }) {
-		printLine(w, "Where no update is known, the search may be running or blocked. For each image's next step, run: kubectl candor updates%s", flags)
+		unfinished := ""
+		if r.searching > 0 {
+			unfinished = fmt.Sprintf("Candor has not finished its search for %s. ", findings.FormatCount(r.searching, "container"))
+		}
+		printLine(w, "%sFor each image's next step, run: kubectl candor updates%s", unfinished, flags)
 		fmt.Fprintln(w)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
@@ -42,7 +43,8 @@ trivy.additionalVulnerabilityReportFields includes Target and PackagePath.
 For a failed check, the command shows the scanner's current messages and its
 remediation. For an exposed secret, it shows the file, but never the value.
 A workload stands for all of its Findings. With -o json, its vulnerabilities
-take precedence.
+take precedence. For a Finding that is fixed, the command shows when, and by
+which image.
 
 Candor compares versions for these package URL types: apk, deb, rpm, bitnami,
 cargo, composer, gem, golang, hex, maven, npm, nuget, pub, pypi and swift. For
@@ -90,6 +92,10 @@ func (o *options) preferFixable(list []candorv1alpha1.Finding) (shown, omitted [
 }
 
 func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding, omitted []candorv1alpha1.Finding) error {
+	if isSettled(f) {
+		return o.showEnding(cmd, f)
+	}
+
 	plan, err := planFinding(cmd.Context(), s, f)
 	if err != nil {
 		return err
@@ -110,6 +116,21 @@ func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Find
 	default:
 		return printPlan(cmd.OutOrStdout(), plan, o.clock.Now())
 	}
+}
+
+// isSettled reports whether a Finding leaves nothing to do. The problem of a replaced Finding continues in another one.
+func isSettled(f *candorv1alpha1.Finding) bool {
+	ending := triage.EndingOf(f)
+	return ending != nil && verify.HasEnded(ending.Outcome)
+}
+
+// showEnding is no error, because the command in a message is still followed after the fix.
+func (o *options) showEnding(cmd *cobra.Command, f *candorv1alpha1.Finding) error {
+	if o.output != "" {
+		return printJSON(cmd.OutOrStdout(), triage.NewEmptyPlan(f))
+	}
+	printHeading(cmd.OutOrStdout(), f)
+	return nil
 }
 
 func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (triage.FindingPlan, error) {
@@ -167,7 +188,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	if plan.LacksFiles {
 		fmt.Fprintf(w, "\n%s\n", triage.FilesHint)
 	}
-	printSuppressed(w, plan)
+	printOmittedEntries(w, plan)
 	return nil
 }
 
@@ -191,7 +212,12 @@ func printExplanation(w io.Writer, plan triage.FindingPlan) {
 	}
 }
 
-func printSuppressed(w io.Writer, plan triage.FindingPlan) {
+// printOmittedEntries accounts for the entries that a reader may miss in a plan.
+func printOmittedEntries(w io.Writer, plan triage.FindingPlan) {
+	if fix := plan.LastFix; fix != nil {
+		fmt.Fprintln(w)
+		printLine(w, "Fixed %s: %s.", fix, triage.FormatNames(fix.IDs))
+	}
 	if plan.Suppressed > 0 {
 		fmt.Fprintf(w, "\nThis list omits the suppressed entries (%d).\n", plan.Suppressed)
 	}

@@ -103,7 +103,7 @@ func printFailures(w io.Writer, f *candorv1alpha1.Finding, plan triage.FindingPl
 			printLine("  ", "To fix: "+failure.Remediation)
 		}
 	}
-	printSuppressed(w, plan)
+	printOmittedEntries(w, plan)
 }
 
 func describeDue(due, now time.Time) string {

@@ -41,7 +41,7 @@ func wrappingOf(column string) wrapping {
 		return wrapping{"/-:.,", 20}
 	case "ID", "IDS", "OVERDUE", "INSTALLED", "FIXED IN", "UPGRADE TO", "UPDATE":
 		return wrapping{"", math.MaxInt}
-	case "IMAGE":
+	case "IMAGE", "FIXED BY":
 		return wrapping{"/:@", math.MaxInt}
 	default:
 		return wrapping{"/,", 40}

@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -121,6 +122,7 @@ func preferPlans(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
 	list = prefer(list, func(f *candorv1alpha1.Finding) bool { return triage.HasPackages(f) && isOpenOrStale(f) })
 	list = prefer(list, hasOpenLabel)
 	list = prefer(list, triage.HasPackages)
+	list = prefer(list, isSettled)
 	return prefer(list, triage.IsUnscanned)
 }
 
@@ -146,10 +148,12 @@ func (o *options) forEachTarget(
 	if err != nil {
 		return err
 	}
-	list, err := findAllTargets(cmd.Context(), s, argument)
+	all, err := findAllTargets(cmd.Context(), s, argument)
 	if err != nil {
 		return err
 	}
+
+	list := all
 	if choose != nil {
 		list = choose(list)
 	}
@@ -165,5 +169,32 @@ func (o *options) forEachTarget(
 			return withHint(err)
 		}
 	}
+
+	printOmittedEndings(fitTerminal(cmd.ErrOrStderr()), all, list)
 	return nil
+}
+
+// maxOmittedEndings is the number of ended Findings that are named below the output for a workload.
+const maxOmittedEndings = 3
+
+// printOmittedEndings names those of a workload's ended Findings that are not shown, so that an open Finding does not hide a fix.
+func printOmittedEndings(w io.Writer, all, shown []candorv1alpha1.Finding) {
+	omitted := slices.DeleteFunc(slices.Clone(all), func(f candorv1alpha1.Finding) bool {
+		isShown := slices.ContainsFunc(shown, func(other candorv1alpha1.Finding) bool { return other.Name == f.Name })
+		return isShown || triage.EndingOf(&f) == nil
+	})
+	slices.SortStableFunc(omitted, func(a, b candorv1alpha1.Finding) int {
+		return triage.EndingOf(&b).Time.Compare(triage.EndingOf(&a).Time.Time)
+	})
+
+	for i := range omitted {
+		f := &omitted[i]
+		fmt.Fprintln(w)
+		if i == maxOmittedEndings {
+			printLine(w, "To list the workload's other ended Findings (%d), run: kubectl get findings -n %s -o wide", len(omitted)-i, f.Namespace)
+			return
+		}
+		printLine(w, "The workload's Finding %s has ended. %s For its history, run: kubectl candor why %[1]s -n %[3]s",
+			f.Name, triage.EndingOf(f).Message, f.Namespace)
+	}
 }

@@ -132,8 +132,7 @@ func printNoProblems(cmd *cobra.Command, g *grounds, onlyOverdue bool) {
 	case onlyOverdue:
 		g.printEmpty(cmd, "No open, unsuppressed Finding in %s has missed a deadline.", "Deadlines come from spec.deadlines in a policy.")
 	default:
-		g.printEmpty(cmd, "There are no open, unsuppressed Findings in %s.",
-			"If you expect Findings, check that a policy exists: kubectl get clustersignalpolicies,signalpolicies -A")
+		g.printEmpty(cmd, "There are no open, unsuppressed Findings in %s.", "If you expect Findings, run: kubectl candor check")
 	}
 }
 

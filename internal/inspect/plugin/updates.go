@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -22,6 +23,9 @@ import (
 // stepRoom is the length in bytes up to which a row keeps the details of its step.
 const stepRoom = 320
 
+// maxCompleted is the number of completed updates below the table.
+const maxCompleted = 5
+
 func (o *options) newUpdatesCommand() *cobra.Command {
 	var limit int
 	var contexts []string
@@ -32,14 +36,18 @@ most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
 - ReadyToMerge: a pull request changes nothing but one update, and a recent scan
-  shows that its image is better. In JSON, commit, base and title say what was
-  judged, and readyUntil is the time when that result ends.
+  shows that its image is better. This is advice to the person who merges. In
+  JSON, commit, base and title say what was judged, and readyUntil is the time
+  when that result ends.
 - Waiting: the update continues without you, for example after a scan, or once
   the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.
 - NeedsPerson: you have to rebuild, restart, edit Git or weigh a trade-off.
-- Declined: a user closed or reverted the pull request, or the policy ignores
-  the image.
+- Declined: a user closed or reverted the pull request, the workload was rolled
+  back, or the policy ignores the image.
+
+The output ends with the images that have fixed vulnerabilities in the last 24
+hours. JSON has all of them in completed.
 
 SEVERITY is that of the running image, as in top. JSON has it in imageSeverity,
 while severity is that of the most urgent vulnerability that the update is for.
@@ -69,35 +77,38 @@ type clusterUpdate struct {
 // updateList is the result of the updates command for one cluster.
 type updateList struct {
 	rows        []clusterUpdate
+	completed   []*triage.CompletedUpdate
 	areFixesOff bool
+	// lacksPolicies is true if the user cannot tell whether fixes are off.
+	lacksPolicies bool
+}
+
+// updatesOutput is the JSON output of the updates command.
+type updatesOutput struct {
+	Coverage  triage.Basis              `json:"coverage"`
+	Items     []clusterUpdate           `json:"items"`
+	Warnings  []string                  `json:"warnings"`
+	Completed []*triage.CompletedUpdate `json:"completed"`
 }
 
 func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[updateList] {
 	return question[updateList]{
 		topics:   []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits, load.TopicUpdates},
-		requires: []*load.Kind{load.Findings, load.Updates}, keep: keepForBasis, ask: rankUpdates,
+		requires: []*load.Kind{load.Findings, load.Updates}, needsEnded: true, keep: keepForBasis, ask: rankUpdates,
 		print: func(parts []updateList, g *grounds) error {
-			updates := []clusterUpdate{}
-			areFixesOff := true
-			for _, part := range parts {
-				updates = append(updates, part.rows...)
-				areFixesOff = areFixesOff && part.areFixesOff
+			list := mergeUpdates(parts)
+			if o.output != "" {
+				g.isSummarized = true
+				return printJSON(cmd.OutOrStdout(), updatesOutput{g.basis, list.rows, g.warnings, list.completed})
 			}
 
-			slices.SortStableFunc(updates, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
-			switch {
-			case o.output != "":
-				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
-			case len(updates) == 0 && areFixesOff:
-				printLine(fitTerminal(cmd.ErrOrStderr()), "There are no updates in %s, because fixes are off. "+
-					"To have Candor search for better images, set spec.fixes.mode to Suggest in your policy.", g.describePlace())
-				return nil
-			case len(updates) == 0:
-				g.printEmpty(cmd, "There are no updates in %s. Either no image needs one, or no policy sets spec.fixes.mode to Suggest or PullRequest.",
-					"To list the vulnerable images, run: kubectl candor images -A")
+			// Scripts read each line of the standard output as a row.
+			defer printCompleted(fitTerminal(cmd.ErrOrStderr()), list.completed, o.clock.Now())
+			if len(list.rows) == 0 {
+				printNoUpdates(cmd, g, list)
 				return nil
 			}
-			updates, printOmitted := limitRows(cmd, updates, limit)
+			updates, printOmitted := limitRows(cmd, list.rows, limit)
 			defer printOmitted()
 			return printUpdates(cmd, updates, o.clock.Now())
 		},
@@ -105,15 +116,72 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[upd
 }
 
 func rankUpdates(_ context.Context, c *cluster) (updateList, error) {
-	selected := make([]*candorv1alpha1.Finding, len(c.Findings))
+	var all, current []*candorv1alpha1.Finding
 	for i := range c.Findings {
-		selected[i] = &c.Findings[i]
+		f := &c.Findings[i]
+		all = append(all, f)
+		if isOpenOrStale(f) {
+			current = append(current, f)
+		}
 	}
-	var rows []clusterUpdate
-	for _, row := range triage.ListUpdates(c.Updates, selected, c.Time) {
-		rows = append(rows, clusterUpdate{c.name, row})
+
+	list := updateList{completed: triage.ListCompletedUpdates(all, c.Time), areFixesOff: c.AreFixesOff(""), lacksPolicies: c.LacksPolicies()}
+	for _, u := range list.completed {
+		u.Cluster = c.name
 	}
-	return updateList{rows, c.AreFixesOff("")}, nil
+	for _, row := range triage.ListUpdates(c.Updates, current, c.Time) {
+		list.rows = append(list.rows, clusterUpdate{c.name, row})
+	}
+	return list, nil
+}
+
+func mergeUpdates(parts []updateList) updateList {
+	list := updateList{rows: []clusterUpdate{}, completed: []*triage.CompletedUpdate{}, areFixesOff: true}
+	for _, part := range parts {
+		list.rows = append(list.rows, part.rows...)
+		list.completed = append(list.completed, part.completed...)
+		list.areFixesOff = list.areFixesOff && part.areFixesOff
+		list.lacksPolicies = list.lacksPolicies || part.lacksPolicies
+	}
+
+	slices.SortStableFunc(list.rows, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
+	slices.SortStableFunc(list.completed, triage.CompareCompletedUpdates)
+	return list
+}
+
+func printNoUpdates(cmd *cobra.Command, g *grounds, list updateList) {
+	const hint = "To list the vulnerable images, run: kubectl candor images -A"
+	switch {
+	case list.areFixesOff:
+		printLine(fitTerminal(cmd.ErrOrStderr()), "There are no updates in %s, because fixes are off. "+
+			"To have Candor search for better images, set spec.fixes.mode to Suggest in your policy.", g.describePlace())
+	case list.lacksPolicies:
+		g.printEmpty(cmd, "There are no updates in %s. Not all policies could be read. "+
+			"Updates need a policy that sets spec.fixes.mode to Suggest or PullRequest.", hint)
+	default:
+		g.printEmpty(cmd, "There are no updates in %s.", hint)
+	}
+}
+
+func printCompleted(w io.Writer, completed []*triage.CompletedUpdate, now time.Time) {
+	if len(completed) == 0 {
+		return
+	}
+
+	fmt.Fprintln(w, "\nCompleted in the last 24 hours:")
+	for i, u := range completed {
+		if i == maxCompleted {
+			printIndented(w, 2, fmt.Sprintf("To list %d more, add -o json.", len(completed)-i))
+			break
+		}
+
+		noun := "vulnerabilities"
+		if u.Fixed == 1 {
+			noun = "vulnerability"
+		}
+		place := withCluster(u.Cluster, triage.FormatNames(u.Workloads))
+		printIndented(w, 2, fmt.Sprintf("%s fixed %d %s in %s (%s).", u.FixedBy, u.Fixed, noun, place, triage.FormatAge(u.FixedTime, now)))
+	}
 }
 
 func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) error {

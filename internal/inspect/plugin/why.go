@@ -34,6 +34,9 @@ the Finding was explained or suppressed. Each step has a reason, such as the pod
 that still runs an old image. The output also has the entries that are due
 first, up to 10 events, and the successor of a Replaced Finding.
 
+A Finding that has ended starts with its outcome, and with the image that fixed
+it. If a workload also has open Findings, the ended ones are only named.
+
 A timeline shows the last 20 changes to the entries. JSON output has all of
 them.
 
@@ -58,9 +61,7 @@ them.
 				defer printWarnings(cmd, incompleteHistory, gaps)
 				printWarnings(cmd, "some reasons may be missing. ", missing)
 				if o.output != "" {
-					return printJSON(cmd.OutOrStdout(), map[string]any{
-						"items": steps, "timeline": timeline, "dueFirst": history.DueFirst(), "historyGaps": gaps,
-					})
+					return printJSON(cmd.OutOrStdout(), whyOutput{history.DueFirst(), gaps, steps, timeline, triage.EndingOf(f)})
 				}
 				if err := printSteps(cmd.OutOrStdout(), f, steps); err != nil {
 					return err
@@ -73,6 +74,15 @@ them.
 	return cmd
 }
 
+// whyOutput is the JSON output of the why command.
+type whyOutput struct {
+	DueFirst    []string               `json:"dueFirst"`
+	HistoryGaps []string               `json:"historyGaps"`
+	Items       []triage.WhyRow        `json:"items"`
+	Timeline    []triage.TimelineEntry `json:"timeline"`
+	Ending      *triage.Ending         `json:"ending,omitempty"`
+}
+
 // readHistory reads the resources that explain the state of a Finding, and describes those that are missing. Few users may read the
 // cluster-scoped ones, so the steps only say what is unknown without them.
 func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*triage.History, []string, error) {
@@ -82,7 +92,7 @@ func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*tr
 	}
 	h := &triage.History{
 		Finding: f, Policies: snapshot.Policies.For(findings.IdentityOf(f)), Rules: snapshot.Rules.In(f.Namespace),
-		OperatingPolicy: snapshot.OperatingPolicy,
+		OperatingPolicy: snapshot.OperatingPolicy, LacksOperatingPolicy: snapshot.LacksOperatingPolicy, LacksPolicies: snapshot.LacksPolicies(),
 	}
 	missing := load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)
 	check := func(kinds string, err error) {
@@ -106,18 +116,30 @@ func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*tr
 	return h, missing, nil
 }
 
-func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) error {
+// printHeading names a Finding, and says how it has ended or what it has.
+func printHeading(w io.Writer, f *candorv1alpha1.Finding) {
 	workload := findings.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
-	content := f.Spec.Summary
-	if triage.HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 { // the summary also counts each further package
-		content = strings.TrimSuffix(strings.Join(triage.DescribeEntries(f), "; ")+"; image "+triage.ImageOf(f), "; image ")
-	}
 	owner := ""
 	if f.Owner() != "" {
 		owner = ", owner " + f.Owner()
 	}
 	printLine(w, "%s (%s in namespace %s%s)", f.Name, workload, f.Namespace, owner)
-	printLine(w, "%s: %s", f.Status.Severity, findings.Clean(content, 1024))
+
+	content := triage.SummaryOf(f)
+	if triage.HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 { // the summary also counts each further package
+		content = strings.TrimSuffix(strings.Join(triage.DescribeEntries(f), "; ")+"; image "+triage.ImageOf(f), "; image ")
+	}
+
+	label := string(f.Status.Severity)
+	if ending := triage.EndingOf(f); ending != nil {
+		printLine(w, "%s", ending)
+		label = "Last reported"
+	}
+	printLine(w, "%s: %s", label, findings.Clean(content, 1024))
+}
+
+func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) error {
+	printHeading(w, f)
 	fmt.Fprintln(w)
 	rows := [][]string{{"STEP", "RESULT", "REASON"}}
 	for _, s := range steps {
@@ -137,7 +159,11 @@ func printTimeline(w io.Writer, timeline []triage.TimelineEntry, now time.Time) 
 	}
 	rows := [][]string{{"WHEN", "CHANGE", "COUNT", "IDS"}}
 	for _, e := range timeline {
-		rows = append(rows, []string{triage.FormatAge(e.Time.Time, now), string(e.Change), strconv.Itoa(len(e.IDs)), triage.FormatNames(e.IDs)})
+		ids := triage.FormatNames(e.IDs)
+		if e.FixedBy != "" {
+			ids += " (by " + e.FixedBy + ")"
+		}
+		rows = append(rows, []string{triage.FormatAge(e.Time.Time, now), string(e.Change), strconv.Itoa(len(e.IDs)), ids})
 	}
 	return printTable(w, rows)
 }

@@ -42,6 +42,8 @@ type History struct {
 	Events          []corev1.Event
 	// Others holds the Findings in the same namespace. It is needed only if Finding was replaced.
 	Others []candorv1alpha1.Finding
+	// LacksPolicies and LacksOperatingPolicy are true if those resources could not be read, so that their absence proves nothing.
+	LacksPolicies, LacksOperatingPolicy bool
 }
 
 // WhyRow is a row in the output of `kubectl candor why`.
@@ -98,9 +100,13 @@ func (h *History) replacedStep() WhyRow {
 }
 
 // DescribeMissingExploitData explains why Findings may lack exploit data. It returns an empty string if the data is up to date.
-func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
+// isUnread is true if reading the OperatingPolicy has failed.
+func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy, isUnread bool) string {
+	if operatingPolicy == nil && isUnread {
+		return "The OperatingPolicy could not be read. Its field spec.exploitData.kev turns on exploit data."
+	}
 	if operatingPolicy == nil {
-		return "The OperatingPolicy does not exist or could not be read. Its field spec.exploitData.kev turns on exploit data."
+		return "The OperatingPolicy does not exist. Its field spec.exploitData.kev turns on exploit data."
 	}
 	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
 	switch {
@@ -138,13 +144,17 @@ func (h *History) notifiedSteps(now time.Time) []WhyRow {
 		reason := fmt.Sprintf("ClusterSignalPolicy %s selects this Finding. You do not have permission to read the policy.", name)
 		steps = append(steps, WhyRow{"Notified", unknown, reason})
 	}
-	if len(steps) == 0 && h.Policies == nil {
-		return []WhyRow{{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}}
-	}
-	if len(steps) == 0 {
+
+	switch {
+	case len(steps) > 0:
+		return steps
+	case len(h.Policies) == 0 && h.LacksPolicies:
+		return []WhyRow{{"Notified", unknown, "The policies for this namespace could not be read."}}
+	case len(h.Policies) == 0:
+		return []WhyRow{{"Notified", no, "No policy selects this namespace."}}
+	default:
 		return []WhyRow{{"Notified", no, "No policy for this namespace defines a notification sink."}}
 	}
-	return steps
 }
 
 func (h *History) explainedStep() WhyRow {
@@ -256,7 +266,7 @@ func (h *History) eventSteps(now time.Time) []WhyRow {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []WhyRow
 	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
-		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(e.Message, maxTextBytes)})
+		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(withoutHash(e.Message), maxTextBytes)})
 	}
 	return steps
 }

@@ -79,7 +79,8 @@ func TestEachStepHasAReason(t *testing.T) {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
 			step:    "Exploited", result: unknown,
 		},
-		"without a readable policy": {step: "Notified", result: unknown},
+		"without a readable policy": {history: History{LacksPolicies: true}, step: "Notified", result: unknown},
+		"without a policy":          {step: "Notified", result: no},
 		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, step: "Notified", result: no},
 		"without a model":           {step: "Explained", result: no},
 		"with an exhausted budget": {
@@ -185,7 +186,7 @@ func TestAStepCitesOnlyTheFactsThatApply(t *testing.T) {
 
 func TestScoresAloneAreNoExploitData(t *testing.T) {
 	operating := fromYAML[candorv1alpha1.OperatingPolicy]("spec: {exploitData: {epss: {}}}")
-	NewWithT(t).Expect(DescribeMissingExploitData(&operating)).To(ContainSubstring("spec.exploitData.kev"))
+	NewWithT(t).Expect(DescribeMissingExploitData(&operating, false)).To(ContainSubstring("spec.exploitData.kev"))
 }
 
 func TestANotificationNamesItsClusterPolicyAndTheRefusedRecipients(t *testing.T) {

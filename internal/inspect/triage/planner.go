@@ -97,6 +97,10 @@ type FindingPlan struct {
 	Explanation string `json:"explanation,omitempty"`
 	// Warnings lists the reasons why the plan may be incomplete.
 	Warnings []string `json:"warnings"`
+	// Ending is set instead of the upgrades and the Failures if the Finding has ended.
+	Ending *Ending `json:"ending,omitempty"`
+	// LastFix is set if a scan has proven a fix, even if other entries remain.
+	LastFix *Fix `json:"lastFix,omitempty"`
 	// KnowsExploits is false if the absence of exploits proves nothing.
 	KnowsExploits bool `json:"-"`
 	// LacksFiles is true if Trivy Operator reports libraries without their files. Show the FilesHint then.
@@ -106,6 +110,14 @@ type FindingPlan struct {
 // FilesHint is the remedy for a plan that lacks the files of its libraries.
 const FilesHint = "To see which file contains each library, set trivy.additionalVulnerabilityReportFields to Target,PackagePath in " +
 	"Trivy Operator. The files appear with the next scan."
+
+// NewEmptyPlan returns a plan without steps, which is all that a Finding needs once it is resolved or its workload is gone.
+func NewEmptyPlan(f *candorv1alpha1.Finding) FindingPlan {
+	return FindingPlan{
+		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Image: ImageOf(f),
+		Plan: upgrade.Compute(nil), Warnings: []string{}, Ending: EndingOf(f), LastFix: LastFix(f),
+	}
+}
 
 // Plan returns the plan for an open or stale Finding for which HasPackages or HasFailures is true. It returns an error for other Findings.
 func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
@@ -119,13 +131,10 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 	}
 	if outcome := outcomeOf(f); !verify.IsOpen(outcome) && outcome != candorv1alpha1.OutcomeStale {
 		return FindingPlan{}, fmt.Errorf(
-			"the Finding %s is %s and has nothing to fix; to list the open Findings, run: kubectl candor top", f.Name, outcome)
+			"the Finding %s is %s and has no upgrade plan; for the reason, run: kubectl candor why %[1]s -n %[3]s", f.Name, outcome, f.Namespace)
 	}
-	plan := FindingPlan{
-		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name,
-		Image: formatImage(f.Spec.Evidence.Artifact), Plan: upgrade.Compute(nil), Warnings: []string{},
-		KnowsExploits: p.KnowsExploits || HasExploits(f),
-	}
+	plan := NewEmptyPlan(f)
+	plan.KnowsExploits = p.KnowsExploits || HasExploits(f)
 	if hidden := ListSuppressedExploits([]candorv1alpha1.Finding{*f}); len(hidden) > 0 {
 		plan.Warnings = append(plan.Warnings, "Exploited, but suppressed: "+FormatNames(hidden)+".")
 	}

@@ -31,7 +31,7 @@ func TestAFindingWithoutAPlanNamesTheCommandToRun(t *testing.T) {
 		webFinding(fromProvider("webhook")):                       "why",
 		webFinding(withoutEvidence):                               "why",
 		webFinding(fromProvider("trivy/config"), withoutEvidence): "why",
-		webFinding(markResolved):                                  "top",
+		webFinding(markResolved):                                  "why",
 	} {
 		NewWithT(t).Expect(newFilledPlanner(RuleSet{}).Plan(t.Context(), f)).Error().To(MatchError(ContainSubstring("kubectl candor " + command)))
 	}

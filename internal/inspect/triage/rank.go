@@ -124,8 +124,11 @@ func (p *Problem) Describe(now time.Time) string {
 	if f := p.finding; isStale(f) && HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 {
 		return "last known: " + strings.Join(DescribeEntries(f), "; ")
 	}
+	if ending := EndingOf(p.finding); ending != nil {
+		return ending.Message
+	}
 	if p.State() != candorv1alpha1.FindingOpen {
-		return p.finding.Spec.Summary
+		return SummaryOf(p.finding)
 	}
 	parts := describeDeadline(p, now)
 	if p.EPSSPercentile > 0 && len(p.Exploited) == 0 {
@@ -182,7 +185,7 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 			top = listMostSevere(f)
 		}
 	}
-	parts := []string{cmp.Or(counts, findings.Clean(f.Spec.Summary, maxBytes))}
+	parts := []string{cmp.Or(counts, findings.Clean(SummaryOf(f), maxBytes))}
 	if fixable != "" {
 		parts = append(parts, fixable)
 	}

@@ -178,7 +178,7 @@ func UseUTC(d *candorv1alpha1.EntryDates) {
 // it has reached a limit, rewind also undoes the latest fix and the latest change of suppression.
 func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates {
 	if d.ClosedTime.After(at) {
-		d.Outcome, d.ClosedTime = "", metav1.Time{}
+		d.Outcome, d.ClosedTime, d.FixedBy = "", metav1.Time{}, ""
 	}
 	if d.FixAvailableTime.After(at) {
 		d.NoFix, d.FixAvailableTime, d.FixDeadlineStartTime = true, metav1.Time{}, metav1.Time{}

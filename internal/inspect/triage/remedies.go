@@ -20,11 +20,16 @@ type Remedies struct {
 	updates  sets.Set[*candorv1alpha1.ImageUpdate]
 	// later holds the ImageUpdates whose own step leaves a vulnerability that a release beyond the scope removes.
 	later sets.Set[*candorv1alpha1.ImageUpdate]
+	// searching holds the Findings for whose images Candor has no result yet.
+	searching sets.Set[*candorv1alpha1.Finding]
 }
 
 // NewRemedies returns an empty collection.
 func NewRemedies(index nextstep.Index) *Remedies {
-	return &Remedies{index, sets.New[*candorv1alpha1.Finding](), sets.New[*candorv1alpha1.ImageUpdate](), sets.New[*candorv1alpha1.ImageUpdate]()}
+	return &Remedies{
+		index: index, findings: sets.New[*candorv1alpha1.Finding](), searching: sets.New[*candorv1alpha1.Finding](),
+		updates: sets.New[*candorv1alpha1.ImageUpdate](), later: sets.New[*candorv1alpha1.ImageUpdate](),
+	}
 }
 
 // Add collects the update that removes a vulnerability from a Finding's container, and returns its version. The result is empty unless a
@@ -41,9 +46,22 @@ func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string
 	if version != "" {
 		r.findings.Insert(f)
 		r.later.Insert(u.Resource)
+	} else if isSearching(u) {
+		r.searching.Insert(f)
 	}
 	return version
 }
+
+// isSearching reports whether the search for a better image is running or blocked. u can be nil.
+func isSearching(u *nextstep.Update) bool {
+	if u == nil || u.Candidate != nil {
+		return false
+	}
+	return u.State == nextstep.Waiting || u.State == nextstep.Blocked
+}
+
+// CountSearching returns the number of containers that have no update because Candor has not finished its search.
+func (r *Remedies) CountSearching() int { return r.searching.Len() }
 
 // Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.
 func (r *Remedies) Rows(now time.Time) []*UpdateRow {

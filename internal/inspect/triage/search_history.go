@@ -29,6 +29,8 @@ type FixedOccurrence struct {
 	FirstSeenTime metav1.Time             `json:"firstSeenTime"`
 	FixedTime     metav1.Time             `json:"fixedTime"`
 	Owner         string                  `json:"owner,omitempty"`
+	// FixedBy is the image that brought the fix, if the history has it.
+	FixedBy string `json:"fixedBy,omitempty"`
 }
 
 // location identifies a container. The workload has the form KIND/NAME.
@@ -61,7 +63,8 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 		}
 		if last, isClosed := left.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
 			fixed = append(fixed, FixedOccurrence{
-				"", last.ID, at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime, f.Owner(),
+				ID: last.ID, Namespace: at.namespace, Workload: at.workload, Container: at.container, Finding: f.Name, Owner: f.Owner(),
+				Severity: last.Severity, FirstSeenTime: last.FirstSeenTime, FixedTime: last.ClosedTime, FixedBy: last.FixedBy,
 			})
 		} else if CanHaveCVEs(f) && !isClosed {
 			unlisted = append(unlisted, *f)

@@ -186,6 +186,8 @@ type FixTime struct {
 	WithDeadline, OnTime int
 	// MinDeadline and MaxDeadline are the times that the policies allow for IDs without known exploits. They are zero if there are none.
 	MinDeadline, MaxDeadline time.Duration
+	// ExploitedDeadline is the shortest time that the policies allow for the exploited IDs, or zero.
+	ExploitedDeadline time.Duration
 }
 
 // Summarize counts the IDs in a period.
@@ -250,8 +252,10 @@ func newFixTimer(rank findings.Rank) *fixTimer {
 
 func (t *fixTimer) add(r *Record, w Window) {
 	hasDeadline := !r.period.Due.IsZero()
-	if hasDeadline && !r.IsExploited {
-		allowed := r.period.Due.Sub(r.period.Start)
+	allowed := r.period.Due.Sub(r.period.Start)
+	if hasDeadline && r.IsExploited {
+		t.ExploitedDeadline = min(cmp.Or(t.ExploitedDeadline, allowed), allowed)
+	} else if hasDeadline {
 		t.MinDeadline, t.MaxDeadline = min(cmp.Or(t.MinDeadline, allowed), allowed), max(t.MaxDeadline, allowed)
 	}
 	if !r.IsFixedDuring(w.Start, w.End) {

@@ -36,19 +36,27 @@ type TimelineEntry struct {
 	Change candorv1alpha1.Change `json:"change"`
 	// IDs starts with the exploited IDs, followed by the most severe.
 	IDs []string `json:"ids"`
+	// FixedBy is the image that brought a fix, if the history has it.
+	FixedBy string `json:"fixedBy,omitempty"`
 }
 
 // Timeline returns the recorded changes to f's IDs, oldest first.
 func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 	type moment struct {
-		time   int64
-		change candorv1alpha1.Change
+		time    int64
+		change  candorv1alpha1.Change
+		fixedBy string
 	}
 	changed := map[moment][]history.Item{}
 	add := func(item history.Item, change candorv1alpha1.Change, t metav1.Time) {
-		if !t.IsZero() {
-			changed[moment{t.Unix(), change}] = append(changed[moment{t.Unix(), change}], item)
+		if t.IsZero() {
+			return
 		}
+		m := moment{time: t.Unix(), change: change}
+		if change == candorv1alpha1.ChangeFixed {
+			m.fixedBy = item.FixedBy
+		}
+		changed[m] = append(changed[m], item)
 	}
 	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
 		for change, t := range changesOf(item) {
@@ -60,10 +68,10 @@ func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 	}
 	timeline := make([]TimelineEntry, 0, len(changed))
 	for m, items := range changed {
-		timeline = append(timeline, TimelineEntry{metav1.Unix(m.time, 0), m.change, sortIDs(f, items)})
+		timeline = append(timeline, TimelineEntry{metav1.Unix(m.time, 0), m.change, sortIDs(f, items), m.fixedBy})
 	}
 	slices.SortFunc(timeline, func(a, b TimelineEntry) int {
-		return cmp.Or(a.Time.Compare(b.Time.Time), cmp.Compare(a.Change, b.Change))
+		return cmp.Or(a.Time.Compare(b.Time.Time), cmp.Compare(a.Change, b.Change), cmp.Compare(a.FixedBy, b.FixedBy))
 	})
 	return timeline
 }

@@ -157,7 +157,7 @@ func TestASearchShowsSinceWhenAndWhereAnIDWasFixed(t *testing.T) {
 		"Deployment/open": daysFromNoon(-30), "Deployment/returned": daysFromNoon(-2), "Deployment/returned-unselected": {},
 	}))
 	g.Expect(fixed).To(HaveExactElements(
-		FixedOccurrence{"", xz, "team-a", "Deployment/patched", "app", "patched", "HIGH", daysFromNoon(-30), daysFromNoon(-20), ""},
-		FixedOccurrence{"", xz, "team-a", "Deployment/resolved", "app", "resolved", "HIGH", daysFromNoon(-30), daysFromNoon(-3), ""}))
+		FixedOccurrence{"", xz, "team-a", "Deployment/patched", "app", "patched", "HIGH", daysFromNoon(-30), daysFromNoon(-20), "", ""},
+		FixedOccurrence{"", xz, "team-a", "Deployment/resolved", "app", "resolved", "HIGH", daysFromNoon(-30), daysFromNoon(-3), "", ""}))
 	g.Expect(warnings).To(HaveExactElements(ContainSubstring("Finding team-a/huge is at its size limit, and omits 12 open IDs")))
 }

@@ -31,7 +31,7 @@ var csvHeader = []string{
 	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
 	"State at export", "Title at export", "Score at export", "Image at export", "Packages at export", "Fixed in at export",
 	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export", "Owner at export",
-	"Provider", "Other ID",
+	"Provider", "Other ID", "Fixed by",
 }
 
 // WriteCSV writes a row for each entry in each container or resource, and for each time that a Finding records a container as not
@@ -115,6 +115,9 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 	}
 	if advisory.Score > 0 {
 		row["Score at export"] = strconv.FormatFloat(advisory.Score, 'f', 1, 64)
+	}
+	if d.IsFixed() {
+		row["Fixed by"] = d.FixedBy
 	}
 	switch {
 	case d.IsFixed() && d.Suppressed:

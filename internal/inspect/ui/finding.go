@@ -127,7 +127,7 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 	unexplained.Status.Hypotheses = nil
 	history := triage.History{
 		Finding: &unexplained, Policies: x.Policies.For(findings.IdentityOf(f)), OperatingPolicy: x.OperatingPolicy,
-		Rules: x.Rules.In(f.Namespace),
+		Rules: x.Rules.In(f.Namespace), LacksPolicies: x.LacksPolicies(), LacksOperatingPolicy: x.LacksOperatingPolicy,
 	}
 	if f.Spec.Observed == candorv1alpha1.OutcomeReplaced {
 		history.Others = slices.DeleteFunc(slices.Clone(x.Findings), func(other candorv1alpha1.Finding) bool { return other.Namespace != f.Namespace })

@@ -45,6 +45,8 @@ type problemRow struct {
 	Location location
 	Reasons  []reason
 	Image    string
+	// Ending is nil unless the Finding has ended.
+	Ending *triage.Ending
 }
 
 // reason is a part of the result of Problem.Describe.
@@ -149,7 +151,7 @@ func summarize(records []*triage.Record, w triage.Window, names periodNames) ove
 	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.CountOccurrences(records, triage.StateOpen).Occurrences
 	for _, t := range o.Summary.FixTimes {
 		scale := max(t.Median, t.MinDeadline, time.Hour) * 5 / 4
-		o.HasDeadlines = o.HasDeadlines || t.MinDeadline > 0 || t.WithDeadline > 0
+		o.HasDeadlines = o.HasDeadlines || t.MinDeadline > 0 || t.ExploitedDeadline > 0 || t.WithDeadline > 0
 		o.FixTimes = append(o.FixTimes, fixTimeRow{
 			FixTime: t, Bar: formatPercent(t.Median, scale), Mark: formatPercent(t.MinDeadline, scale),
 			OnTimePercent: 100 * t.OnTime / max(t.WithDeadline, 1),
@@ -164,7 +166,7 @@ func compareUrgency(a, b inCluster[*triage.Problem]) int {
 
 func (v *view) newProblemRow(p inCluster[*triage.Problem]) problemRow {
 	f := p.item.Resource()
-	row := problemRow{Problem: p.item, Location: v.locate(p.index, f), Image: triage.ImageOf(f)}
+	row := problemRow{Problem: p.item, Location: v.locate(p.index, f), Image: triage.ImageOf(f), Ending: triage.EndingOf(f)}
 	urgent := 0 // the urgent reasons come first
 	for _, applies := range []bool{len(p.item.Exploited) > 0, p.item.IsOverdue} {
 		if applies && p.item.State() == candorv1alpha1.FindingOpen {

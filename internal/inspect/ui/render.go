@@ -35,7 +35,7 @@ var templates = sync.OnceValue(func() *template.Template {
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
 		"packages": upgrade.DescribePackages, "files": upgrade.DescribeFiles,
 		"endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
-		"cause": formatCause, "locate": locateContainer,
+		"cause": formatCause, "locate": locateContainer, "shortName": path.Base, "summary": triage.SummaryOf,
 		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))
 })

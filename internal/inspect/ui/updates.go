@@ -14,8 +14,12 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
-// maxUpdateFindings is the number of Findings that an update links to.
-const maxUpdateFindings = 2
+const (
+	// maxUpdateFindings is the number of Findings that an update links to.
+	maxUpdateFindings = 2
+	// maxCompleted is the number of completed updates on the page.
+	maxCompleted = 10
+)
 
 var updateStates = []option{
 	{"all", "All"},
@@ -32,6 +36,18 @@ type updatesPage struct {
 	States []stateCount
 	// IsIncomplete is true if the user cannot list all ImageUpdates.
 	IsIncomplete bool
+	// LacksPolicies is true if the user cannot tell whether a policy enables fixes.
+	LacksPolicies bool
+	// Completed holds the latest completed updates, and OtherCompleted counts the rest.
+	Completed      []completedUpdate
+	OtherCompleted int
+}
+
+// completedUpdate is a triage.CompletedUpdate with its links.
+type completedUpdate struct {
+	*triage.CompletedUpdate
+	Locations []location
+	Others    int
 }
 
 type stateCount struct {
@@ -76,6 +92,13 @@ func buildUpdates(_ context.Context, v *view) (any, error) {
 		paged:        paginate(v, byState[v.State], pageSize, v.newUpdate),
 		IsIncomplete: slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Lacks.Has(load.Updates) }),
 	}
+	p.LacksPolicies = slices.ContainsFunc(v.indexes, func(x *index) bool { return x.LacksPolicies() })
+	if v.Search == "" && v.State == "all" {
+		completed := v.listCompletedUpdates()
+		p.Completed = completed[:min(len(completed), maxCompleted)]
+		p.OtherCompleted = len(completed) - len(p.Completed)
+	}
+
 	causes := nextstep.Causes{}
 	for _, u := range p.Rows {
 		u.Step = causes.Shorten(u.Step, u.Title())
@@ -92,13 +115,7 @@ func buildUpdates(_ context.Context, v *view) (any, error) {
 func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 	var rows []inCluster[*triage.UpdateRow]
 	for _, x := range v.indexes {
-		var selected []*candorv1alpha1.Finding
-		for i := range x.Findings {
-			if f := &x.Findings[i]; v.includes(f) {
-				selected = append(selected, f)
-			}
-		}
-		for _, row := range triage.ListUpdates(x.Updates, selected, v.Now) {
+		for _, row := range triage.ListUpdates(x.Updates, v.listIncluded(x), v.Now) {
 			rows = append(rows, inCluster[*triage.UpdateRow]{x, row})
 		}
 	}
@@ -106,13 +123,45 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 	return rows
 }
 
+// listCompletedUpdates is like listUpdates for the completed ones, of which the latest comes first.
+func (v *view) listCompletedUpdates() []completedUpdate {
+	var rows []completedUpdate
+	for _, x := range v.indexes {
+		for _, u := range triage.ListCompletedUpdates(v.listIncluded(x), v.Now) {
+			row := completedUpdate{CompletedUpdate: u}
+			row.Locations, row.Others = v.locateFirst(x, u.Findings)
+			rows = append(rows, row)
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b completedUpdate) int {
+		return triage.CompareCompletedUpdates(a.CompletedUpdate, b.CompletedUpdate)
+	})
+	return rows
+}
+
+// listIncluded returns a cluster's Findings that have the selected namespace and owner.
+func (v *view) listIncluded(x *index) []*candorv1alpha1.Finding {
+	var included []*candorv1alpha1.Finding
+	for i := range x.Findings {
+		if f := &x.Findings[i]; v.includes(f) {
+			included = append(included, f)
+		}
+	}
+	return included
+}
+
 func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
 	u := &update{UpdateRow: r.item, now: v.Now}
-	for _, f := range u.Findings[:min(len(u.Findings), maxUpdateFindings)] {
-		u.Locations = append(u.Locations, v.locate(r.index, f))
-	}
-	u.Others = len(u.Findings) - len(u.Locations)
+	u.Locations, u.Others = v.locateFirst(r.index, u.Findings)
 	return u
+}
+
+// locateFirst links to the first Findings of an update, and counts the others.
+func (v *view) locateFirst(x *index, list []*candorv1alpha1.Finding) (locations []location, others int) {
+	for _, f := range list[:min(len(list), maxUpdateFindings)] {
+		locations = append(locations, v.locate(x, f))
+	}
+	return locations, len(list) - len(locations)
 }
 
 // findUpdate returns the update of a Finding's image, or nil.

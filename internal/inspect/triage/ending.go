@@ -1,0 +1,123 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"regexp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// Fix lists the IDs of a Finding that one scan has proven to be gone.
+type Fix struct {
+	Time metav1.Time `json:"time"`
+	// IDs starts with the exploited IDs, followed by the most severe.
+	IDs []string `json:"ids"`
+	// FixedBy is the image that brought the fix. It is empty if the report named none, or if an earlier version recorded the fix.
+	FixedBy string `json:"fixedBy,omitempty"`
+}
+
+// LastFix returns the latest fix of IDs that have not returned since, or nil.
+func LastFix(f *candorv1alpha1.Finding) *Fix {
+	fixed := listFixedItems(f)
+	if len(fixed) == 0 {
+		return nil
+	}
+
+	last := slices.MaxFunc(fixed, func(a, b history.Item) int { return a.ClosedTime.Compare(b.ClosedTime.Time) })
+	fixed = slices.DeleteFunc(fixed, func(item history.Item) bool {
+		return !item.ClosedTime.Equal(&last.ClosedTime) || item.FixedBy != last.FixedBy
+	})
+	return &Fix{last.ClosedTime, sortIDs(f, fixed), last.FixedBy}
+}
+
+// listFixedItems omits the IDs that are open again. If an ID returns after more than 7 days, the history also keeps its earlier fix.
+func listFixedItems(f *candorv1alpha1.Finding) []history.Item {
+	fixed := slices.DeleteFunc(history.ClosedEntries(f.Spec.History), func(item history.Item) bool { return !item.IsFixed() })
+	if len(fixed) == 0 {
+		return nil
+	}
+
+	open := sets.New[string]()
+	for _, item := range history.OpenEntries(f.Spec.History) {
+		open.Insert(history.Key(item.ID))
+	}
+	return slices.DeleteFunc(fixed, func(item history.Item) bool { return open.Has(history.Key(item.ID)) })
+}
+
+// String returns a text such as "at 2026-12-01 09:30 UTC by shop/web:1.27.5".
+func (f *Fix) String() string {
+	if f.FixedBy == "" {
+		return "at " + formatTime(f.Time)
+	}
+	return "at " + formatTime(f.Time) + " by " + f.FixedBy
+}
+
+// Ending describes how a Finding has ended.
+type Ending struct {
+	Outcome candorv1alpha1.Outcome `json:"outcome"`
+	// Time is zero until Candor has written the status, unless the history has the time.
+	Time    metav1.Time `json:"time,omitzero"`
+	FixedBy string      `json:"fixedBy,omitempty"`
+	// Message is a sentence that does not repeat the Outcome.
+	Message string `json:"message"`
+}
+
+// EndingOf returns nil for a Finding that is open, stale or out of policy.
+func EndingOf(f *candorv1alpha1.Finding) *Ending {
+	e := &Ending{Outcome: outcomeOf(f)}
+	when := ""
+	if isRecorded := f.Status.VerificationOutcome == e.Outcome; isRecorded && !closedTime(f).Time.IsZero() {
+		e.Time = closedTime(f)
+		when = " at " + formatTime(e.Time)
+	}
+
+	switch e.Outcome {
+	case candorv1alpha1.OutcomeResolved:
+		if fix := findResolvingFix(f); fix != nil {
+			e.Time, e.FixedBy, when = fix.Time, fix.FixedBy, " "+fix.String()
+		}
+		e.Message = "Fixed" + when + "."
+	case candorv1alpha1.OutcomeWorkloadGone:
+		e.Message = "Closed without a fix" + when + ", because the workload or its container is gone."
+	case candorv1alpha1.OutcomeReplaced:
+		e.Message = "Continued in another Finding" + when + "."
+	default:
+		return nil
+	}
+	return e
+}
+
+// findResolvingFix returns nil if the last IDs were closed without a fix, so that an earlier image gets no credit for them.
+func findResolvingFix(f *candorv1alpha1.Finding) *Fix {
+	fix := LastFix(f)
+	if fix == nil {
+		return nil
+	}
+
+	isLater := func(group candorv1alpha1.EntryGroup) bool { return group.ClosedTime.After(fix.Time.Time) }
+	if slices.ContainsFunc(f.Spec.History.Closed, isLater) {
+		return nil
+	}
+	return fix
+}
+
+// IsFixed reports whether a scan has proven that the problem is gone.
+func (e *Ending) IsFixed() bool { return e.Outcome == candorv1alpha1.OutcomeResolved }
+
+// String returns a text such as "Resolved: Fixed at 2026-12-01 09:30 UTC by shop/web:1.27.5."
+func (e *Ending) String() string { return string(e.Outcome) + ": " + e.Message }
+
+// evidenceHash matches the end of a stored summary. The hash makes the fingerprint depend on all entries, and means nothing to a person.
+var evidenceHash = regexp.MustCompile(` \[evidence [0-9a-f]+\]`)
+
+// SummaryOf returns a Finding's summary for people.
+func SummaryOf(f *candorv1alpha1.Finding) string { return withoutHash(f.Spec.Summary) }
+
+func withoutHash(text string) string { return evidenceHash.ReplaceAllString(text, "") }

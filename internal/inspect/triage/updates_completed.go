@@ -1,0 +1,82 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// completedPeriod is the time for which the list of updates names a completed one. The plugin and the page print it as "24 hours".
+const completedPeriod = 24 * time.Hour
+
+// CompletedUpdate is an image that has recently fixed vulnerabilities, whether or not Candor proposed it.
+type CompletedUpdate struct {
+	// Cluster is set by the caller if there are several.
+	Cluster string `json:"cluster,omitempty"`
+	FixedBy string `json:"fixedBy"`
+	// Fixed is the number of distinct, unsuppressed vulnerabilities, and FixedTime is the time of the latest proof.
+	Fixed     int       `json:"fixed"`
+	FixedTime time.Time `json:"fixedTime"`
+	// Workloads is sorted, and holds NAMESPACE/KIND/NAME.
+	Workloads []string `json:"workloads"`
+
+	Findings []*candorv1alpha1.Finding `json:"-"`
+}
+
+// ListCompletedUpdates returns the latest first. It reads the Findings, because an ImageUpdate does not record why it became obsolete.
+func ListCompletedUpdates(selected []*candorv1alpha1.Finding, now time.Time) []*CompletedUpdate {
+	isRecent := func(d candorv1alpha1.EntryDates) bool {
+		return d.FixedBy != "" && now.Sub(d.ClosedTime.Time) <= completedPeriod
+	}
+	byImage := map[string]*CompletedUpdate{}
+	ids := map[string]sets.Set[string]{}
+
+	for _, f := range selected {
+		if !HasPackages(f) || f.Spec.History == nil || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
+			continue
+		}
+		if !slices.ContainsFunc(f.Spec.History.Closed, func(group candorv1alpha1.EntryGroup) bool { return isRecent(group.EntryDates) }) {
+			continue // most histories need not be split into their IDs
+		}
+
+		for _, item := range listFixedItems(f) {
+			if item.Suppressed || !isRecent(item.EntryDates) {
+				continue
+			}
+			if byImage[item.FixedBy] == nil {
+				byImage[item.FixedBy] = &CompletedUpdate{FixedBy: item.FixedBy}
+				ids[item.FixedBy] = sets.New[string]()
+			}
+
+			u := byImage[item.FixedBy]
+			u.Fixed = ids[item.FixedBy].Insert(history.Key(item.ID)).Len()
+			u.add(f, item.ClosedTime.UTC())
+		}
+	}
+	return slices.SortedFunc(maps.Values(byImage), CompareCompletedUpdates)
+}
+
+// add requires that the calls for one Finding are adjacent.
+func (u *CompletedUpdate) add(f *candorv1alpha1.Finding, fixedTime time.Time) {
+	if fixedTime.After(u.FixedTime) {
+		u.FixedTime = fixedTime
+	}
+	if len(u.Findings) == 0 || u.Findings[len(u.Findings)-1] != f {
+		u.Findings = append(u.Findings, f)
+		u.Workloads = AddName(u.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
+	}
+}
+
+// CompareCompletedUpdates puts the latest first.
+func CompareCompletedUpdates(a, b *CompletedUpdate) int {
+	return cmp.Or(b.FixedTime.Compare(a.FixedTime), cmp.Compare(a.FixedBy, b.FixedBy), cmp.Compare(a.Cluster, b.Cluster))
+}
