@@ -124,12 +124,12 @@ func (s *storedResources) addWorkload(t *testing.T, name string, entries []findi
 	s.put(t, load.Findings, &f)
 }
 
-// listAnswers returns what each list command, export and page shows of a namespace. A command that accepts -A is a list command.
+// listAnswers returns what each list command, export and page shows of a namespace. Most commands that accept -A are list commands.
 func listAnswers(t *testing.T, s *storedResources) map[string]string {
 	answers := map[string]string{}
 	arguments := map[string][]string{"cve": {latestID, "CVE-2020-0001", "zlib 1.2"}, "export": {"-o=csv", "-o=html", "-o=openvex"}}
 	for _, cmd := range NewCommand("test").Commands() {
-		if cmd.Flags().Lookup("all-namespaces") == nil || cmd.Name() == "ui" {
+		if cmd.Flags().Lookup("all-namespaces") == nil || slices.Contains([]string{"ui", "check", "fix", "why"}, cmd.Name()) {
 			continue
 		}
 		if cmd.Name() == "preview" { // it depends on no manager or Finding, and would download its default catalog

@@ -41,7 +41,8 @@ Candor is installed. Each part has one of these results:
 The exit code is 2 if a part has failed, otherwise 3 if a part is unknown or
 pending, and otherwise 0. Errors have the exit code 1.
 
-The command reads all namespaces. If you may not, it reads the selected one.`,
+The command reads all namespaces. If you may not, it reads the selected one,
+unless you add -A.`,
 		Example: "  kubectl candor check\n  kubectl candor check --wait=10m",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if patience < 0 {
@@ -60,6 +61,7 @@ The command reads all namespaces. If you may not, it reads the selected one.`,
 		},
 	}
 	cmd.Flags().DurationVar(&patience, "wait", 0, "How long to repeat the checks until they pass, such as 10m")
+	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json")
 	return cmd
 }

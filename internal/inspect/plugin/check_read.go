@@ -33,6 +33,11 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/load"
 )
 
+const nameLabel = "app.kubernetes.io/name"
+
+// managerLabels selects the manager's Deployment, however it was installed.
+var managerLabels = client.MatchingLabels{nameLabel: "candor", "control-plane": "controller-manager"}
+
 // healthReader reads all namespaces, or only its namespace if that is forbidden.
 type healthReader struct {
 	client    client.Client
@@ -67,10 +72,9 @@ func (r *healthReader) read(ctx context.Context, now time.Time) (c *health.Clust
 		return nil, err
 	}
 
-	const nameLabel = "app.kubernetes.io/name"
 	deployments := appsv1.SchemeGroupVersion.WithKind("Deployment")
 	admission := admissionregistrationv1.SchemeGroupVersion
-	c.Managers = readListing[appsv1.Deployment](ctx, r, deployments, client.MatchingLabels{nameLabel: "candor", "control-plane": "controller-manager"})
+	c.Managers = readListing[appsv1.Deployment](ctx, r, deployments, managerLabels)
 	c.Leases = readListing[coordinationv1.Lease](ctx, r, load.Leases.GroupVersionKind, client.MatchingFields{metav1.ObjectNameField: load.Leases.Only})
 	c.AdmissionPolicies = readListing[health.Resource](ctx, r, admission.WithKind("ValidatingAdmissionPolicy"))
 	c.AdmissionBindings = readListing[health.Resource](ctx, r, admission.WithKind("ValidatingAdmissionPolicyBinding"))
@@ -113,7 +117,7 @@ func (r *healthReader) findCRDs(version schema.GroupVersion, addToScheme func(*r
 		case meta.IsNoMatchError(err):
 			crds.Missing = append(crds.Missing, kind)
 		default:
-			return crds, fmt.Errorf("%w; check your connection, your login and the address in your kubeconfig file", err)
+			return crds, explainConnectionError(err)
 		}
 	}
 	return crds, nil

@@ -70,8 +70,9 @@ func newCommand(version string, connect connectFunc, c clock.PassiveClock) *cobr
 flags as kubectl. Commands that have the --owner flag also accept several
 namespaces, as in --namespace=shop,billing.
 
-A command that takes a FINDING also takes a workload, such as deployment/web.
-You can put the namespace first, as in team-a/deployment/web.
+A command that takes a FINDING also takes a workload, such as deployment/web,
+deploy web or web. You can put the namespace first, as in team-a/deployment/web.
+Except in suppress, a Pod stands for its workload.
 
 On a terminal, tables wrap and omit columns to fit, but keep IDs and versions in
 one piece. In a pipe or with -o wide, each row is one complete line.`,
@@ -94,12 +95,7 @@ one piece. In a pipe or with -o wide, each row is one complete line.`,
 	addGroup(root, "Fix problems:", o.newUpdatesCommand(), o.newFixCommand(), o.newImagesCommand())
 	addGroup(root, "Accept risks:", o.newSuppressCommand(), o.newSuppressionsCommand(), o.newImportCommand())
 	addGroup(root, "Browse and export:", o.newUICommand(), o.newExportCommand())
-	root.AddCommand(&cobra.Command{
-		Use: "version", Short: "Show the version of the plugin", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Run: func(cmd *cobra.Command, _ []string) {
-			fmt.Fprintln(cmd.OutOrStdout(), "kubectl candor version", version)
-		},
-	})
+	root.AddCommand(o.newVersionCommand(version))
 	o.addOwnerFlags(root)
 	_ = root.RegisterFlagCompletionFunc("context", o.completeContext)
 	_ = root.RegisterFlagCompletionFunc("namespace", o.completeNamespace)
@@ -136,6 +132,14 @@ func (o *options) addOutputFlag(cmd *cobra.Command, formats ...string) {
 func (o *options) addContextsFlag(cmd *cobra.Command, contexts *[]string, usage string) {
 	cmd.Flags().StringArrayVar(contexts, "context", nil, usage)
 	_ = cmd.RegisterFlagCompletionFunc("context", o.completeContext)
+}
+
+// checkLimit checks the value of --limit.
+func checkLimit(limit int) error {
+	if limit < 0 {
+		return fmt.Errorf("--limit=%d: must be a number of rows, or 0 to show all rows", limit)
+	}
+	return nil
 }
 
 func (o *options) addSelectorFlag(cmd *cobra.Command) {
@@ -224,7 +228,8 @@ type ExitCode int
 // Error implements error.
 func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 
-// withHint returns an error that suggests a fix if err was caused by missing CRDs or permissions. Other errors are returned unchanged.
+// withHint returns an error that suggests a fix if err was caused by the connection, or by missing CRDs or permissions.
+// Other errors are returned unchanged.
 func withHint(err error) error {
 	return addHint(err, "a namespace that you have access to")
 }
@@ -243,7 +248,7 @@ func addHint(err error, selection string) error {
 		return fmt.Errorf("%w; use -n to select %s, or ask an administrator for the view ClusterRole "+
 			"(or the edit ClusterRole to create Suppressions)", err, selection)
 	default:
-		return err
+		return explainConnectionError(err)
 	}
 }
 

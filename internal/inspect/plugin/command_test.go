@@ -125,7 +125,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("coverage", "-n=typo")).To(HavePrefix("error: namespace typo does not exist"))
 	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("There are no open"))
 	g.Expect(run("top", "-A", "-l=!team")).To(ContainSubstring("Deployment/web"))
-	g.Expect(run("version")).To(Equal("kubectl candor version test\n"))
+	g.Expect(run("version")).To(And(HavePrefix("kubectl candor version test\n"), HaveSuffix("no Deployment of Candor\n")))
 	g.Expect(run("cve", "CVE-2", "-A", "-o=json")).To(And(ContainSubstring(`"items": []`), ContainSubstring(`"fixedTime"`)))
 
 	g.Expect(findLine(run("new", "-A"), xz)).To(Equal(xz + " CRITICAL - New 3d ago team-a/Deployment/web"))
@@ -150,6 +150,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 		g.Expect(run("why", name, "-n=team-a")).To(HavePrefix("web ("), name)
 	}
 	g.Expect(run("fix", "deployment/api", "-n=team-a")).To(And(HavePrefix("error: "), ContainSubstring("kubectl candor coverage -n team-a")))
+	g.Expect(run("why", "web", "-A")).To(HavePrefix("web ("))
 	g.Expect(run("why", "web")).To(golden.Message(t, "why in the wrong namespace"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 

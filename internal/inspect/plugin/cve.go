@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -74,8 +75,9 @@ may be missing from the result. The causes are:
 - A Finding is stale, or lists only some of its entries.
 - You do not have permission to list a kind of resource.
 
-Errors have the exit code 1. A failure to list pods or workloads is an error,
-unless the cause is a missing permission.`,
+Errors have the exit code 1. They include a malformed CVE ID that matches
+nothing, and a failure to list pods or workloads for another cause than a
+missing permission.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor cve 'log4j 2.14' -A\n" +
 			"  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -91,6 +93,9 @@ unless the cause is a missing permission.`,
 			var result searchResult
 			g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
 				result = mergeSearches(parts)
+				if id := triage.FindMistypedCVE(text, result.listIDs()); id != "" {
+					return fmt.Errorf("%s is not a CVE ID; check that it has a year and at least four more digits, as in CVE-2024-3094", id)
+				}
 				if result.searched == 0 && len(g.listSearchGaps()) == 0 {
 					g.add([]string{"There is no report or Finding to search."})
 				}
@@ -132,6 +137,15 @@ type searchResult struct {
 	hasImageUpdates bool
 	// searching counts the containers for which Candor has not finished that search.
 	searching int
+}
+
+// listIDs returns the IDs that were found, whether or not they are fixed.
+func (r *searchResult) listIDs() []string {
+	ids := slices.Collect(maps.Keys(r.advisories))
+	for _, o := range r.fixed {
+		ids = append(ids, o.ID)
+	}
+	return ids
 }
 
 // newSearchQuestion searches all reports and Findings that the user can read.

@@ -61,11 +61,12 @@ ROX_ENDPOINT and ROX_API_TOKEN.`,
 				shown, omitted = o.preferFixable(list)
 				return shown
 			}
-			return o.forEachTarget(cmd, args[0], choose, func(s *source, f *candorv1alpha1.Finding) error {
+			return o.forEachTarget(cmd, joinTarget(args), choose, func(s *source, f *candorv1alpha1.Finding) error {
 				return o.showPlan(cmd, s, f, omitted)
 			})
 		},
 	}
+	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }

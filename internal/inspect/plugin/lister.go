@@ -8,7 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
+	"net/url"
 	"slices"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -59,10 +59,11 @@ func (l *lister) read(ctx context.Context, c clock.PassiveClock, topics ...load.
 
 // explainConnectionError explains the errors that a connection usually has. It returns other errors and nil unchanged.
 func explainConnectionError(err error) error {
-	networkErr, isUnreachable := errors.AsType[*net.OpError](err)
+	requestErr, hasNoResponse := errors.AsType[*url.Error](err)
 	switch {
-	case isUnreachable:
-		return fmt.Errorf("the API server is unreachable: %w; check your connection and the address in your kubeconfig file", networkErr)
+	case hasNoResponse && !errors.Is(err, context.Canceled):
+		return fmt.Errorf("the API server is unreachable: %w; check your connection, your login and the address in your kubeconfig file",
+			requestErr.Err)
 	case apierrors.IsUnauthorized(err):
 		return errors.New("the API server rejected your credentials; log in again")
 	default:

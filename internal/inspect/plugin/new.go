@@ -5,7 +5,6 @@ package plugin
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"strings"
 	"time"
@@ -40,8 +39,8 @@ after you install Candor.`,
 			if err != nil {
 				return err
 			}
-			if limit < 0 {
-				return fmt.Errorf("--limit=%d: must be a number of rows, or 0 to show all rows", limit)
+			if err := checkLimit(limit); err != nil {
+				return err
 			}
 			return o.newNewsQuestion(cmd, since, limit).run(cmd, o, contexts)
 		},

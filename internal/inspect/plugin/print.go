@@ -63,15 +63,44 @@ func printIndented(out io.Writer, indent int, text string) {
 // commandStart matches a program that a message recommends. Its name alone can also be that of a namespace or a package.
 var commandStart = regexp.MustCompile(`(?:: |[Rr]un |with )["\x60]?(kubectl|flux|argocd|helm|oc) [-a-z]`)
 
-// splitWords returns at least one word. A command and the text after it are one word, because a shell would run each line on its own.
+// splitWords returns at least one word. A command is one word, because a shell would run each line on its own.
 func splitWords(text string) []string {
 	match := commandStart.FindStringSubmatchIndex(text)
 	if match == nil {
 		return strings.Split(text, " ")
 	}
 
-	wordsBefore := strings.Count(text[:match[2]], " ")
-	return strings.SplitN(text, " ", wordsBefore+1)
+	start := strings.LastIndex(text[:match[2]], " ") + 1
+	end := start + measureCommand(text[start:])
+	words := append(strings.Split(text[:start-1], " "), text[start:end])
+	if end < len(text) {
+		words = append(words, splitWords(text[end+1:])...)
+	}
+	return words
+}
+
+// measureCommand returns the length of the command with which a text starts. A quoted command ends with its quote, and another one with
+// its sentence.
+func measureCommand(text string) int {
+	const quotes = "\"'`"
+	isQuoted := strings.IndexByte(quotes, text[0]) >= 0
+
+	var openQuote byte
+	for i := range len(text) {
+		switch c := text[i]; {
+		case openQuote != 0:
+			if c == openQuote {
+				openQuote = 0
+			}
+		case strings.IndexByte(quotes, c) >= 0:
+			openQuote = c
+		case c == ' ' && isQuoted:
+			return i
+		case c == ' ' && strings.IndexByte(".:", text[i-1]) >= 0 && text[i-2] != ' ': // a period on its own is a path
+			return i
+		}
+	}
+	return len(text)
 }
 
 // formatExploited returns the cell for a number of exploited vulnerabilities. Without exploit data, a zero would be a false all-clear.

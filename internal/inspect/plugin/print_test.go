@@ -101,3 +101,15 @@ func TestCOLUMNSDoesNotWrapAPipe(t *testing.T) {
 	g.Expect(io.ReadAll(reader)).To(BeEquivalentTo("REASON\n" + cell + "\n"))
 	g.Expect(reader.Close()).To(Succeed())
 }
+
+func TestATextWrapsAroundACommandButNotWithinIt(t *testing.T) {
+	for text, want := range map[string][]string{
+		`Run "flux resume hr web". Then merge`:       {"Run", `"flux resume hr web".`, "Then", "merge"},
+		"Run kubectl candor check. Then merge":       {"Run", "kubectl candor check.", "Then", "merge"},
+		"Now run: kubectl apply -k . -n shop":        {"Now", "run:", "kubectl apply -k . -n shop"},
+		`Run: kubectl patch pod web -p '{"a": "b"}'`: {"Run:", `kubectl patch pod web -p '{"a": "b"}'`},
+		"Run oc get pods. Or run oc get jobs":        {"Run", "oc get pods.", "Or", "run", "oc get jobs"},
+	} {
+		NewWithT(t).Expect(splitWords(text)).To(Equal(want))
+	}
+}

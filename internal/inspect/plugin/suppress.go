@@ -47,7 +47,7 @@ type suppressOptions struct {
 func (o *options) newSuppressCommand() *cobra.Command {
 	var in suppressOptions
 	cmd := &cobra.Command{
-		Use: "suppress (FINDING | KIND/NAME) [--id=ID] --reason=REASON", Short: "Accept a risk or mark a false positive", Args: requireTarget,
+		Use: "suppress (FINDING | KIND/NAME) [--id=ID] --reason=REASON", Short: "Accept a risk or mark a false positive",
 		ValidArgsFunction: o.completeFinding,
 		Long: `Create a Suppression, and print what it hides and until when. The command waits
 up to 5 seconds for Candor to report whether a policy shortens or ignores the
@@ -66,7 +66,11 @@ your confirmation. In a script, it continues.`,
 			"  kubectl candor suppress deployment/web -n team-a --id=CVE-2023-45853 --until=fix --reason='No fix is published'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			suffix, isValid := map[string]string{"none": "", "server": " (server dry run)", "client": " (dry run)"}[in.dryRun]
+			args = in.completeDryRun(args)
+			if err := requireTarget(cmd, args); err != nil {
+				return err
+			}
+			suffix, isValid := dryRunSuffixes[in.dryRun]
 			if !isValid {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", in.dryRun)
 			}
@@ -77,7 +81,7 @@ your confirmation. In a script, it continues.`,
 			if err != nil {
 				return err
 			}
-			s, hidden, err := in.prepare(cmd.Context(), &source{client: c, namespace: namespace}, args[0], o.clock.Now())
+			s, hidden, err := in.prepare(cmd.Context(), &source{client: c, namespace: namespace}, joinTarget(args), o.clock.Now())
 			if err != nil {
 				return err
 			}
@@ -112,12 +116,38 @@ your confirmation. In a script, it continues.`,
 	flags.StringVar(&in.reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
 	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. With the value fix, each vulnerability in --id is suppressed until it has a fixed version. If unset, only the maximum age set in the OperatingPolicy applies.")
 	flags.StringVar(&in.category, "category", "", "Triage result: "+strings.Join(categories, ", "))
-	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
+	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client or without a value, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
+	flags.Lookup("dry-run").NoOptDefVal = bareDryRun
 	_ = cmd.MarkFlagRequired("reason")
 	_ = cmd.RegisterFlagCompletionFunc("category", cobra.FixedCompletions(categories, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 	o.addOutputFlag(cmd, "yaml", "json")
 	return cmd
+}
+
+// bareDryRun is the value of --dry-run without an equals sign. kubectl's help shows the same word.
+const bareDryRun = "unchanged"
+
+// dryRunSuffixes maps each value of --dry-run to the end of the command's last line.
+var dryRunSuffixes = map[string]string{"none": "", "server": " (server dry run)", "client": " (dry run)"}
+
+// completeDryRun gives a bare --dry-run its value, and returns the other arguments. In "--dry-run server", the value is among the arguments.
+func (in *suppressOptions) completeDryRun(args []string) []string {
+	if in.dryRun != bareDryRun {
+		return args
+	}
+
+	in.dryRun = "client"
+	if requireTarget(nil, args) == nil { // a workload can have a name such as server
+		return args
+	}
+	for i, value := range args {
+		if _, isValue := dryRunSuffixes[value]; isValue {
+			in.dryRun = value
+			return slices.Delete(slices.Clone(args), i, i+1)
+		}
+	}
+	return args
 }
 
 // skipExpiredNames numbers the name of s while an expired Suppression has that name. Replacing or extending that Suppression would change
@@ -192,7 +222,7 @@ func (in *suppressOptions) prepare(
 		return s, listHidden(list, func(string) bool { return true }), nil
 	}
 	source := list[0].Spec.Source
-	if list, err = listWorkloadFindings(ctx, from, source.Kind, source.Name); err != nil {
+	if list, err = (target{source.Kind, source.Name}).find(ctx, from); err != nil {
 		return nil, nil, withHint(err)
 	}
 	list = prefer(list, hasOpenLabel)

@@ -6,7 +6,6 @@ package plugin
 import (
 	"cmp"
 	"context"
-	"errors"
 	"io"
 	"slices"
 	"strconv"
@@ -26,7 +25,7 @@ const maxCellBytes = 80
 
 func (o *options) newSuppressionsCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the Suppressions in force", Args: cobra.MaximumNArgs(1),
+		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the Suppressions in force", Args: allowTarget,
 		ValidArgsFunction: o.completeFinding,
 		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
 number of open Findings that each one covers, and the exploited IDs it hides.
@@ -35,11 +34,8 @@ If you name a Finding, the command lists its suppressed vulnerabilities instead,
 each with its source and reason.`,
 		Example: "  kubectl candor suppressions -A\n  kubectl candor suppressions web-nginx-trivy-fa8dd5a24c3a -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 0 && o.allNamespaces {
-				return errors.New("use -n instead of -A to select the Finding's namespace")
-			}
 			if len(args) > 0 {
-				return o.forEachTarget(cmd, args[0], preferPlans, func(s *source, f *candorv1alpha1.Finding) error {
+				return o.forEachTarget(cmd, joinTarget(args), preferPlans, func(s *source, f *candorv1alpha1.Finding) error {
 					return o.showDecisions(cmd, s, f)
 				})
 			}

@@ -4,33 +4,19 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
-// requireTarget checks the arguments of a command that takes a Finding or a workload.
-func requireTarget(_ *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return errors.New("name one Finding or workload, such as deployment/web; to list them, run: kubectl candor top")
-	}
-	return nil
-}
-
-// findTargets returns the Findings that an argument names: [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME. For a workload, it returns the
-// open Findings if there are any. It sets s's namespace to that of the result.
+// findTargets is like findAllTargets, but returns only the open Findings of a workload that has any.
 func findTargets(ctx context.Context, s *source, argument string) ([]candorv1alpha1.Finding, error) {
 	list, err := findAllTargets(ctx, s, argument)
 	return prefer(list, hasOpenLabel), err
@@ -38,63 +24,6 @@ func findTargets(ctx context.Context, s *source, argument string) ([]candorv1alp
 
 func hasOpenLabel(f *candorv1alpha1.Finding) bool {
 	return f.Labels[candorv1alpha1.LabelState] == "open"
-}
-
-// findAllTargets is like findTargets, but returns a workload's Findings in all states.
-func findAllTargets(ctx context.Context, s *source, argument string) ([]candorv1alpha1.Finding, error) {
-	parts := strings.Split(argument, "/")
-	if len(parts) > 3 || slices.Contains(parts, "") {
-		return nil, fmt.Errorf("%q must have the form [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME", argument)
-	}
-	if len(parts) == 3 {
-		s.namespace, parts = parts[0], parts[1:]
-	}
-	if strings.Contains(s.namespace, ",") {
-		return nil, fmt.Errorf("--namespace=%s: select the one namespace of %s", s.namespace, argument)
-	}
-	if len(parts) == 1 {
-		return getFinding(ctx, s, parts[0])
-	}
-	word, _, _ := strings.Cut(strings.ToLower(parts[0]), ".")
-	if word == "finding" || word == "findings" {
-		return getFinding(ctx, s, parts[1])
-	}
-	list, err := listWorkloadFindings(ctx, s, cmp.Or(triage.ParseKind(word), word), parts[1])
-	if len(list) > 0 {
-		return list, nil
-	}
-	other := &source{client: s.client, namespace: parts[0]}
-	if list, otherErr := getFinding(ctx, other, parts[1]); otherErr == nil {
-		s.namespace = other.namespace
-		return list, nil
-	}
-	if err != nil {
-		return nil, withHint(err)
-	}
-	return nil, fmt.Errorf("%s is neither a Finding nor a workload with Findings in namespace %s; to check whether it is scanned, run: "+
-		"kubectl candor coverage -n %[2]s", argument, s.namespace)
-}
-
-func getFinding(ctx context.Context, s *source, name string) ([]candorv1alpha1.Finding, error) {
-	d, err := getJSON(ctx, s.client, load.Findings, client.ObjectKey{Namespace: s.namespace, Name: name})
-	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding named %s; to list its Findings, run: kubectl get findings -n %[1]s", s.namespace, name)
-	} else if err != nil {
-		return nil, withHint(err)
-	}
-	f, err := load.Findings.Decode(d)
-	if err != nil {
-		return nil, err
-	}
-	return []candorv1alpha1.Finding{*f.(*candorv1alpha1.Finding)}, nil
-}
-
-func listWorkloadFindings(ctx context.Context, s *source, kind, name string) ([]candorv1alpha1.Finding, error) {
-	all, err := listValid[candorv1alpha1.Finding](ctx, s, load.Findings)
-	all = slices.DeleteFunc(all, func(f candorv1alpha1.Finding) bool {
-		return !strings.EqualFold(f.Spec.Source.Kind, kind) || f.Spec.Source.Name != name
-	})
-	return all, err
 }
 
 // prefer returns the matching Findings, or all of them if none matches.
@@ -149,6 +78,9 @@ func (o *options) forEachTarget(
 		return err
 	}
 	all, err := findAllTargets(cmd.Context(), s, argument)
+	if owned, isOwned := errors.AsType[*ownedError](err); isOwned {
+		all, err = owned.findings, nil
+	}
 	if err != nil {
 		return err
 	}

@@ -51,7 +51,7 @@ them.
 - WorkloadGone, OutOfPolicy, Stale: the entry was closed without proof of a fix.`,
 		Example: "  kubectl candor why deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], nil, func(s *source, f *candorv1alpha1.Finding) error {
+			return o.forEachTarget(cmd, joinTarget(args), nil, func(s *source, f *candorv1alpha1.Finding) error {
 				history, missing, err := readHistory(cmd.Context(), s, f)
 				if err != nil {
 					return err
@@ -70,6 +70,7 @@ them.
 			})
 		},
 	}
+	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }

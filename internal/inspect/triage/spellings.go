@@ -6,6 +6,7 @@ package triage
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -21,6 +22,9 @@ var (
 	looseCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d{4,})`)
 	// startOfCVE matches what is too short to be a whole CVE ID, such as CVE-2026.
 	startOfCVE = regexp.MustCompile(`^CVE-(\d{4}(-\d{0,3})?)?$`)
+	// meantAsCVE matches an uppercase word that was probably meant as a CVE ID, and wellFormedCVE matches such an ID or its year.
+	meantAsCVE    = regexp.MustCompile(`^CVE[-_\d]`)
+	wellFormedCVE = regexp.MustCompile(`^CVE-(\d{4}(-(\d{4,})?)?)?$`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
 	// possibleID matches the lowercase parts of a URL or a list that can be IDs. Some IDs have a colon, but no CVE ID does.
@@ -40,6 +44,29 @@ var shortKinds = map[string]string{
 func ParseKind(word string) string {
 	word, _, _ = strings.Cut(strings.ToLower(word), ".")
 	return cmp.Or(shortKinds[word], findings.CommonKind(word), findings.KindOfResource(word))
+}
+
+// FindMistypedCVE returns a malformed CVE ID in the text of a search, or an empty string. Such an ID matches nothing, which would read as
+// an all-clear. It is accepted if it is part of an ID that the search has found, because a user can type only the start of an ID.
+func FindMistypedCVE(text string, foundIDs []string) string {
+	text = dashes.ReplaceAllString(looseCVE.ReplaceAllString(text, "CVE-$1-$2"), "-")
+	for field := range strings.FieldsSeq(strings.ReplaceAll(strings.ToLower(text), ",", " ")) {
+		field = trimPunctuation(field)
+		ids := extractIDs(field)
+		if len(ids) == 0 {
+			ids = []string{strings.ToUpper(field)}
+		}
+
+		for _, id := range ids {
+			if !meantAsCVE.MatchString(id) || wellFormedCVE.MatchString(id) {
+				continue
+			}
+			if !slices.ContainsFunc(foundIDs, func(found string) bool { return containsFold(found, id) }) {
+				return id
+			}
+		}
+	}
+	return ""
 }
 
 // listSpellings returns a lowercase term, and the forms in which reports name the same image or workload.
