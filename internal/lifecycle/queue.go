@@ -54,6 +54,10 @@ type fairQueue[T comparable] struct {
 	order *fairOrder[T]
 }
 
+// maxRequeueDelay limits the life of a timer whose request does not name a resource that is watched for deletion. A reconciliation that
+// comes early finds nothing due, and sets the next timer.
+const maxRequeueDelay = 7 * 24 * time.Hour
+
 // AddWithOpts distinguishes only between negative and other priorities, and only for requests without a delay.
 func (q fairQueue[T]) AddWithOpts(options priorityqueue.AddOpts, requests ...T) {
 	for _, request := range requests {
@@ -61,7 +65,7 @@ func (q fairQueue[T]) AddWithOpts(options priorityqueue.AddOpts, requests ...T) 
 		case options.RateLimited:
 			q.AddRateLimited(request)
 		case options.After > 0:
-			q.AddAfter(request, options.After)
+			q.AddAfter(request, min(options.After, maxRequeueDelay))
 		case options.Priority != nil && *options.Priority < 0:
 			q.order.addingLow.Store(request, nil)
 			q.Add(request)

@@ -6,6 +6,7 @@ package lifecycle
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -14,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -24,7 +27,14 @@ import (
 // generation or matches one of the predicates.
 func BuilderFor(mgr manager.Manager, options controller.Options, name string, object client.Object, predicates ...predicate.Predicate) *builder.Builder {
 	return ctrl.NewControllerManagedBy(mgr).Named(name).WithOptions(options).
-		For(object, builder.WithPredicates(predicate.Or(append(predicates, predicate.GenerationChangedPredicate{})...)))
+		For(object, builder.WithPredicates(predicate.Or(append(predicates, predicate.GenerationChangedPredicate{})...))).
+		Watches(object, handler.Funcs{DeleteFunc: endTimer})
+}
+
+// endTimer frees the timer of a deleted resource. A queue cannot cancel a timer, but keeps only the earliest one for each request. The
+// delay lets a running reconciliation set its timer first.
+func endTimer(_ context.Context, e event.DeleteEvent, queue requestQueue) {
+	queue.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)}, time.Second)
 }
 
 // Requests lists the objects that match options and returns a reconcile request for each. Errors are logged, because event handlers cannot
