@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
 // withLazyValues returns a logger that encodes its values only when it writes a line. Each reconciliation creates several loggers, and
@@ -29,7 +31,24 @@ func (s lazySink) Info(level int, message string, values ...any) {
 }
 
 func (s lazySink) Error(err error, message string, values ...any) {
+	if isAboutDeletedNamespace(err) {
+		s.log.V(1).Info(message, slices.Concat(s.values, values, []any{"error", err.Error()})...)
+		return
+	}
 	s.log.Error(err, message, slices.Concat(s.values, values)...)
+}
+
+// isAboutDeletedNamespace reports whether the API server has refused a write only because its namespace is terminating or gone. client-go
+// logs each such event as an error. A wrapped error does not count, because it can be joined with others.
+func isAboutDeletedNamespace(err error) bool {
+	refusal, isRefusal := err.(*apierrors.StatusError) //nolint:errorlint // see above
+	if !isRefusal {
+		return false
+	}
+
+	details := refusal.Status().Details
+	isGone := apierrors.IsNotFound(err) && details != nil && details.Kind == "namespaces"
+	return isGone || apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
 }
 
 func (s lazySink) WithValues(values ...any) logr.LogSink {

@@ -10,6 +10,9 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 func TestLazyValuesDoNotChangeTheLog(t *testing.T) {
@@ -24,4 +27,25 @@ func TestLazyValuesDoNotChangeTheLog(t *testing.T) {
 		return lines
 	}
 	NewWithT(t).Expect(write(withLazyValues)).To(And(HaveLen(3), Equal(write(func(log logr.Logger) logr.Logger { return log }))))
+}
+
+func TestADeletedNamespaceCausesNoErrorLine(t *testing.T) {
+	terminating := apierrors.NewForbidden(corev1.Resource("events"), "web", errors.New("the namespace is being terminated"))
+	terminating.ErrStatus.Details.Causes = []metav1.StatusCause{{Type: corev1.NamespaceTerminatingCause}}
+
+	for name, test := range map[string]struct {
+		err      error
+		isLogged bool
+	}{
+		"a terminating namespace":  {err: terminating},
+		"a namespace that is gone": {err: apierrors.NewNotFound(corev1.Resource("namespaces"), "preview")},
+		"another missing resource": {err: apierrors.NewNotFound(corev1.Resource("secrets"), "git"), isLogged: true},
+		"a missing permission":     {err: apierrors.NewForbidden(corev1.Resource("events"), "web", errors.New("denied")), isLogged: true},
+		"a second failure":         {err: errors.Join(terminating, errors.New("timeout")), isLogged: true},
+		"no error value":           {isLogged: true},
+	} {
+		isLogged := false
+		withLazyValues(funcr.New(func(_, _ string) { isLogged = true }, funcr.Options{})).Error(test.err, "Failed")
+		NewWithT(t).Expect(isLogged).To(Equal(test.isLogged), name)
+	}
 }
