@@ -92,7 +92,7 @@ func Run(ctx context.Context, options Options) error {
 		ctrl.Log.Info("A deprecated option is set", "notice", notice)
 	}
 	for _, name := range options.UnknownVariables {
-		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
+		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "variable", name)
 	}
 	// Start does not return until the cache has synced, even if ctx is canceled. If the manager lacks a list permission, the cache never
 	// syncs. Controllers do not start until the cache has synced, so it is safe to exit while waiting for the sync.

@@ -17,6 +17,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
@@ -99,7 +100,7 @@ func (b *builder) findUID(ctx context.Context, namespace, kind, name string) (st
 		return "", findings.ErrWorkloadForbidden
 	}
 	if client.IgnoreNotFound(err) != nil {
-		b.mgr.GetLogger().Error(err, "Failed to read a workload", "kind", kind, "namespace", namespace, "name", name)
+		b.mgr.GetLogger().Error(err, "Failed to read a workload", kind, klog.KRef(namespace, name))
 		return "", errors.New("a workload cannot be read: check the manager's log") // tenants see the error, which can name another's workload
 	}
 	return string(workload.UID), nil

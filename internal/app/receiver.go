@@ -72,7 +72,7 @@ func (o *Options) validateReceiver() error {
 func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 	port, certPath := b.options.Receiver.Port, b.options.Receiver.CertPath
 	if port == 0 {
-		b.mgr.GetLogger().WithName("setup").Info("The signal receiver is disabled", "reason", "--"+flagReceiverPort+" is 0")
+		b.mgr.GetLogger().WithName("setup").Info("The signal receiver is disabled", "cause", "--"+flagReceiverPort+" is 0")
 		return nil
 	}
 	log := b.mgr.GetLogger().WithName("signal-receiver")

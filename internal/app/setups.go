@@ -219,9 +219,9 @@ func (b *builder) addController(s setup) error {
 		if err := s.add(b, workers); err != nil {
 			return err
 		}
-		log.Info("Controller enabled", "name", s.name, "workers", workers)
+		log.Info("Controller enabled", "controller", s.name, "workers", workers)
 	} else {
-		log.Info("Controller disabled", "name", s.name, "reason", flag)
+		log.Info("Controller disabled", "controller", s.name, "cause", flag)
 	}
 	if s.webhook == nil || !b.webhooks {
 		return nil

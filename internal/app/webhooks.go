@@ -79,10 +79,10 @@ func newCertificate() *webhookcert.Certificate {
 func (b *builder) addCertificate(c *webhookcert.Certificate, source certificateSource) error {
 	log := b.mgr.GetLogger().WithName("setup")
 	if b.webhooks = !source.isEmpty(); !b.webhooks {
-		log.Info("Admission webhooks disabled", "reason", source.reason)
+		log.Info("Admission webhooks disabled", "cause", source.reason)
 		return b.checkOptionsWithoutWebhooks()
 	}
-	log.Info("Admission webhooks enabled", "certificate", source.String(), "reason", source.reason)
+	log.Info("Admission webhooks enabled", "certificate", source.String(), "cause", source.reason)
 	c.OnChange = b.newCertificateChangeHandler()
 	runnable, err := b.newCertificateRunnable(c, source)
 	if err != nil {

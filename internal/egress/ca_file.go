@@ -77,7 +77,7 @@ func (f *CAFile) read() error {
 	}
 	f.content, f.bundle = content, &bundle
 	for _, reason := range bundle.Skipped {
-		f.log.Info("Ignoring an unusable certificate in a CA bundle", "reason", reason)
+		f.log.Info("Ignoring an unusable certificate in a CA bundle", "error", reason)
 	}
 	if len(content) == 0 {
 		f.log.Info("A CA bundle is empty, so it adds no trusted certificates until it is filled")

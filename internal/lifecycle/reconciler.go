@@ -6,6 +6,10 @@
 // Namespaces take turns in every work queue, so a scan or a slow sink in one namespace does not delay the others. The queue replaces
 // controller-runtime's priority queue, which cannot limit the workers that one namespace holds.
 //
+// A controller logs one line for each action outside Candor, after the other side has accepted it. In all lines, the key of a resource is
+// its kind, as in controller-runtime. A "reason" is one word, as in a condition, a "cause" is a phrase, and "error" is a failure's text.
+// A list of resources has a plural key and only its FirstItems, and "count" is its full length.
+//
 // Controllers check the Watchdog before each notification and LLM request, but a request that is already being sent can still arrive.
 package lifecycle
 

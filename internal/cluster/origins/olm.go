@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -94,7 +95,7 @@ func (r *Reader) listChannels(ctx context.Context, s *operatorsv1alpha1.Subscrip
 	catalog := client.MatchingLabels{"catalog": s.Spec.CatalogSource, "catalog-namespace": cmp.Or(s.Spec.CatalogSourceNamespace, s.Namespace)}
 	err := r.API.List(withoutLog(ctx), &list, client.InNamespace(s.Namespace), catalog, client.MatchingFields{"metadata.name": s.Spec.Package})
 	if err != nil && !isAbsent(err) {
-		logf.FromContext(ctx).Error(err, "Failed to read the channels of an operator", "subscription", s.Name)
+		logf.FromContext(ctx).Error(err, "Failed to read the channels of an operator", "Subscription", klog.KRef(s.Namespace, s.Name))
 	}
 	if len(list.Items) == 0 {
 		return nil

@@ -28,6 +28,7 @@ import (
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/pager"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -193,7 +194,7 @@ func (s *Source) logUndecodable(e *UndecodableError) {
 	if s.Keep != nil && e.IsStatusOnly() {
 		message = "Ignoring status fields that cannot be decoded"
 	}
-	s.Log.Error(e, message, "kind", e.kind(), "namespace", e.Object.GetNamespace(), "name", e.Object.GetName(),
+	s.Log.Error(e, message, e.kind(), klog.KObj(e.Object), "namespace", e.Object.GetNamespace(), "name", e.Object.GetName(),
 		"field", strings.Join(e.Fields, ", "))
 }
 

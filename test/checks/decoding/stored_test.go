@@ -139,7 +139,7 @@ var _ = Describe("A manager that starts with undecodable objects", Ordered, func
 			Expect(err).NotTo(HaveOccurred())
 			Expect(manager.Cache.List(ctx, list.(client.ObjectList))).To(Succeed())
 			Expect(string(log.Contents())).
-				To(MatchRegexp(`"kind"="%s" "namespace"="\w*" "name"="\w+" "field"="(spec|status)\.`, crd.Spec.Names.Kind))
+				To(MatchRegexp(`"%s"=\{[^}]*\} "namespace"="\w*" "name"="\w+" "field"="(spec|status)\.`, crd.Spec.Names.Kind))
 		}
 	})
 
