@@ -97,7 +97,7 @@ type CollectorSyncer struct {
 func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
 	s := &CollectorSyncer{CollectorConfig: config, recovered: make(chan struct{}, 1), listChanged: func() {}}
 	s.Cache.Changed = s.enqueueChanged
-	s.Writer = collectors.NewWriter(config.API, s.Cache, config.Clock)
+	s.Writer = collectors.NewWriter(loggingCollectorAPI{config.API}, s.Cache, config.Clock)
 	s.Writer.Done, s.Writer.HasBacklog = s.enqueueID, s.queue.hasBacklog
 	return s
 }

@@ -21,10 +21,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -306,6 +308,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	}
 	r.recordChanges(r.kind.createdEvent, "Created", "", changed[discovery.Create])
 	r.recordChanges(r.kind.deletedEvent, "Deleted", " after removal from Fleet Management", changed[discovery.Delete])
+	r.logDeletions(ctx, changed[discovery.Delete])
 	r.recordChanges(fleetmanagementv1alpha1.EventPipelineRebound, "Updated", " after recreation in Fleet Management", changed[discovery.Rebind])
 	// Requeue immediately only if this run made progress. If the API server rejected every change, for example because of a quota, the
 	// remaining changes wait until the next poll.
@@ -358,6 +361,19 @@ func (r *discoveryRun) recordChanges(reason, verb, cause string, names []string)
 	if len(names) > 0 {
 		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, formatCount(len(names), r.kind.resource), r.namespace, cause, joinItems(names)))
 	}
+}
+
+func (r *discoveryRun) logDeletions(ctx context.Context, names []string) {
+	if len(names) == 0 {
+		return
+	}
+
+	var deleted []klog.ObjectRef
+	for _, name := range lifecycle.FirstItems(names) {
+		deleted = append(deleted, klog.KRef(r.namespace, name))
+	}
+	logf.FromContext(ctx).Info("Deleted discovered resources", "count", len(names), r.kind.resource+"s", deleted,
+		"cause", "the discovery no longer finds them in Fleet Management")
 }
 
 // finish updates the status conditions and timestamps, and returns the SyncResult. The changed argument indicates whether the caller has

@@ -217,7 +217,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		return lifecycle.SyncResult{}, err
 	}
 	for _, duplicate := range decision.Duplicates {
-		if err := s.deletePipeline(ctx, duplicate); err != nil {
+		if err := s.deletePipeline(ctx, duplicate, "another pipeline has replaced it"); err != nil {
 			return lifecycle.SyncResult{}, err
 		}
 		if decision.Elsewhere != nil {
@@ -242,6 +242,7 @@ func (s *PipelineSyncer) applyStop(ctx context.Context, p *fleetmanagementv1alph
 	if err != nil {
 		return err
 	}
+	pipelineLog(ctx, written).Info("Updated a pipeline", "cause", "the spec disables it, but is otherwise invalid")
 	s.Inventory.Put(written)
 	p.Status.SyncedHash = pipelines.Hash(written) // otherwise, reverting the spec would look like drift
 	p.Status.Collectors = nil
@@ -363,6 +364,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 		switch {
 		case err == nil:
 			s.Inventory.Put(written)
+			logWrite(ctx, decision, written)
 			s.recordWrite(p, decision)
 			decision.Live = &written
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
@@ -435,6 +437,15 @@ func (s *PipelineSyncer) write(ctx context.Context, decision *pipelines.Decision
 		decision.Duplicates = append(decision.Duplicates, decision.Live.ID)
 	}
 	return written, err
+}
+
+func logWrite(ctx context.Context, decision pipelines.Decision, written fleetclient.Pipeline) {
+	log := pipelineLog(ctx, written).WithValues("reason", decision.Reason, "cause", decision.Message)
+	if written.ID == decision.Write.ID {
+		log.Info("Updated a pipeline")
+	} else {
+		log.Info("Created a pipeline")
+	}
 }
 
 func (s *PipelineSyncer) recordWrite(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) {

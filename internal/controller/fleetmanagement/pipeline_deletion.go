@@ -84,7 +84,7 @@ func (s *PipelineSyncer) giveUp(ctx context.Context, input pipelines.Input, live
 		}
 		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
 	default:
-		if err := s.deletePipeline(ctx, live.ID); err != nil {
+		if err := s.deletePipeline(ctx, live.ID, "its Pipeline is being deleted"); err != nil {
 			return err
 		}
 		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
@@ -121,7 +121,7 @@ func (s *PipelineSyncer) handOver(ctx context.Context, input pipelines.Input, li
 	if err != nil {
 		return err
 	}
-	isWritten, err := s.writeOwner(ctx, pipelines.HandOver(input, live, successor))
+	isWritten, err := s.writeOwner(ctx, pipelines.HandOver(input, live, successor), fmt.Sprintf("Pipeline %s is its new owner", key))
 	switch {
 	case err != nil:
 		return err
@@ -143,15 +143,16 @@ func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.In
 	if !input.Owns(live) {
 		return nil
 	}
-	_, err := s.writeOwner(ctx, pipelines.WithoutOwner(live))
+	_, err := s.writeOwner(ctx, pipelines.WithoutOwner(live), "its Pipeline no longer manages it")
 	return err
 }
 
 // writeOwner stores a live pipeline in which only the ownership metadata has changed.
-func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pipeline) (isWritten bool, err error) {
+func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pipeline, cause string) (isWritten bool, err error) {
 	written, err := s.API.UpdatePipeline(ctx, changed)
 	switch {
 	case err == nil:
+		pipelineLog(ctx, written).Info("Updated a pipeline", "cause", cause)
 		s.Inventory.Put(written)
 	case !s.GCOrphans && fault.Of(err, "").Kind == fault.Terminal:
 		// Fleet Management no longer accepts the contents, so the metadata cannot be changed. Leaving the metadata in place is safe because
@@ -161,9 +162,16 @@ func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pip
 	return err == nil, fault.IgnoreNotFound(err)
 }
 
-func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {
-	if err := fault.IgnoreNotFound(s.API.DeletePipeline(ctx, id)); err != nil {
+func (s *PipelineSyncer) deletePipeline(ctx context.Context, id, cause string) error {
+	live, _ := s.Inventory.Get(id)
+	live.ID = id
+
+	err := s.API.DeletePipeline(ctx, id)
+	if fault.IgnoreNotFound(err) != nil {
 		return err
+	}
+	if err == nil {
+		pipelineLog(ctx, live).Info("Deleted a pipeline", "cause", cause)
 	}
 	s.Inventory.Drop(id)
 	return nil

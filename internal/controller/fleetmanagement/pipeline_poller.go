@@ -12,6 +12,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
@@ -204,11 +205,9 @@ func (p *pipelinePoller) deleteOrphans(ctx context.Context, existing []fleetmana
 		if err := p.Reader.Get(ctx, key, &fleetmanagementv1alpha1.Pipeline{}); !apierrors.IsNotFound(err) {
 			continue // the cache was outdated, or the lookup failed
 		}
-		log := logf.FromContext(ctx).WithValues("pipeline", live.Name, "id", live.ID, "owner", key)
-		if err := p.deletePipeline(ctx, live.ID); err != nil {
-			log.Info("Failed to delete an orphaned pipeline", "error", err.Error())
-			continue
+		ctx := logf.IntoContext(ctx, logf.FromContext(ctx).WithValues("Pipeline", klog.KRef(owner.Namespace, owner.Name)))
+		if err := p.deletePipeline(ctx, live.ID, "it is orphaned, because its Pipeline no longer exists"); err != nil {
+			pipelineLog(ctx, live).Info("Failed to delete an orphaned pipeline", "error", withoutResponse(err).Error())
 		}
-		log.Info("Deleted an orphaned pipeline")
 	}
 }

@@ -88,7 +88,7 @@ func (c *countingReconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Resu
 	if condition != nil {
 		c.metrics.recordReconciliation(c.kind, condition.Reason)
 	}
-	return result, err
+	return result, withoutResponse(err)
 }
 
 // queueRef gives a syncer access to its controller's work queue. Requests added before the controller starts are dropped, which is safe

@@ -15,12 +15,14 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/retry"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -36,6 +38,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 )
@@ -177,25 +180,37 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 
 // sendRequest sends a reserved request and stores the result in the Explanation. It reports whether the request was sent.
 func (r *Reconciler) sendRequest(ctx context.Context, request *explanation.PendingRequest) (bool, error) {
-	log := logf.FromContext(ctx).WithValues("explanation", request.Explanation.Name)
+	log := logf.FromContext(ctx).WithValues("Explanation", klog.KObj(request.Explanation), "Finding", klog.KObj(request.Finding))
 	attempts := request.Explanation.Status.Attempts
 	startTime := attempts[len(attempts)-1].StartTime
 
 	model, err := r.confirmRequest(ctx, request, startTime.Time)
 	if err != nil {
-		log.Info("The LLM request was not sent", "reason", err.Error())
+		log.Info("The LLM request was not sent", "cause", err.Error())
 		return false, r.updateStatus(ctx, request.Explanation, func(e *candorv1alpha1.Explanation) { explanation.CancelAttempt(e, startTime, r.Clock.Now()) })
 	}
 	id, sendTime := r.Models.ComputeID(model), r.Clock.Now()
 	result := explanation.Send(ctx, r.Models.NewBackend(model.Provider, model.BaseURL), model, []byte(request.Explanation.Spec.Request))
 	r.Metrics.CountCall(model.Name, result.Outcome(), result.Usage, result.Price(model.Prices), r.Clock.Since(sendTime))
-	if result.Err != nil {
-		log.Info("The LLM request failed", "reason", result.Err.Reason, "message", result.Err.Err.Error(), "billed", result.Err.Billed)
-	}
+	logRequest(log.WithValues("model", model.Name), request.Finding, result)
 	r.updatePause(id, request.Explanation, result.Err)
 	return true, r.updateStatus(ctx, request.Explanation, func(e *candorv1alpha1.Explanation) {
 		explanation.FinishAttempt(e, startTime, result, model.Prices, r.Clock.Now())
 	})
+}
+
+// logRequest omits the text of an error, in which the LLM service can quote the prompt. The Explanation's condition has that text.
+func logRequest(log logr.Logger, f *candorv1alpha1.Finding, result explanation.Result) {
+	if e := f.Spec.Evidence; e != nil && e.Artifact.Repository != "" {
+		log = log.WithValues("image", imageupdate.DescribeImage(e.Artifact))
+	}
+
+	if result.Err != nil {
+		log.Info("The LLM request failed", "reason", result.Err.Reason, "billed", result.Err.Billed)
+		return
+	}
+	log.Info("Sent an LLM request", "cause", "the Finding had no current explanation",
+		"inputTokens", result.Usage.InputTokens, "outputTokens", result.Usage.OutputTokens)
 }
 
 // confirmRequest checks that the request is still needed and allowed, and returns the current model. It bypasses the cache, which may be

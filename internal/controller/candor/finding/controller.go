@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -47,6 +48,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 	"github.com/candor-dev/candor/internal/notify"
@@ -247,7 +249,18 @@ func (r *Reconciler) deleteFinding(ctx context.Context, f *candorv1alpha1.Findin
 	if client.IgnoreNotFound(err) != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("deleting Finding %s/%s: %w", f.Namespace, f.Name, err)
 	}
+	if err == nil {
+		logDeletion(ctx, f)
+	}
 	return lifecycle.SyncResult{Gone: true}, nil
+}
+
+func logDeletion(ctx context.Context, f *candorv1alpha1.Finding) {
+	log := logf.FromContext(ctx)
+	if e := f.Spec.Evidence; e != nil && e.Artifact.Repository != "" {
+		log = log.WithValues("image", imageupdate.DescribeImage(e.Artifact))
+	}
+	log.Info("Deleted a Finding", "cause", fmt.Sprintf("it is %s, and its retention period has ended", f.Status.VerificationOutcome))
 }
 
 // verifiedCondition returns the SyncResult that determines the Verified condition. If the Finding is new, is unmanaged, or is entering or

@@ -12,12 +12,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -78,16 +80,37 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 		return ctrl.Result{}, fmt.Errorf("recording the deletion of Findings in namespace %s: %w", request.Namespace, err)
 	}
 
-	wait := deleted.wait
-	for _, f := range deleted.all() {
-		err := r.Client.Delete(ctx, f.DeepCopy(), client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
-		if apierrors.IsConflict(err) {
-			wait = lifecycle.Earliest(wait, limitDelay)
-		} else if client.IgnoreNotFound(err) != nil {
-			return ctrl.Result{}, fmt.Errorf("deleting Finding %s/%s: %w", f.Namespace, f.Name, err)
+	repeatsWait, err := r.deleteAll(ctx, deleted.repeats, "they repeat other runs of the same image")
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	lossesWait, err := r.deleteAll(ctx, deleted.losses, "the namespace has more closed Findings than --max-closed-findings allows")
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: lifecycle.Earliest(deleted.wait, lifecycle.Earliest(repeatsWait, lossesWait))}, nil
+}
+
+// deleteAll logs one line for the Findings that it deletes. If one has changed, it returns the time until the next check.
+func (r *LimitReconciler) deleteAll(ctx context.Context, list []*candorv1alpha1.Finding, cause string) (wait time.Duration, _ error) {
+	var deleted []klog.ObjectRef
+	defer func() {
+		if len(deleted) > 0 {
+			logf.FromContext(ctx).Info("Deleted Findings", "count", len(deleted), "Findings", lifecycle.FirstItems(deleted), "cause", cause)
+		}
+	}()
+
+	for _, f := range list {
+		switch err := r.Client.Delete(ctx, f.DeepCopy(), client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion}); {
+		case err == nil:
+			deleted = append(deleted, klog.KObj(f))
+		case apierrors.IsConflict(err):
+			wait = limitDelay
+		case !apierrors.IsNotFound(err):
+			return 0, fmt.Errorf("deleting Finding %s/%s: %w", f.Namespace, f.Name, err)
 		}
 	}
-	return ctrl.Result{RequeueAfter: wait}, nil
+	return wait, nil
 }
 
 func hasFailingSink(p candorv1alpha1.SignalPolicy) bool {

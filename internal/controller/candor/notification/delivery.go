@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify"
@@ -55,6 +56,8 @@ type sinkMemory struct {
 	acceptedParts sets.Set[[sha256.Size]byte]
 	// deferredRetryTime is the time of the next attempt to send status.deferredMails.
 	deferredRetryTime time.Time
+	// firing stands for the alerts of the last complete delivery. It is nil if there has been none since the manager started.
+	firing *firingAlerts
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -83,6 +86,8 @@ type delivery struct {
 	hasAccepted bool
 	// dispensable holds the rejected summaries and digests, or their parts, that are not recorded yet.
 	dispensable []notify.Message
+	// firing stands for the alerts that the sink has accepted.
+	firing firingAlerts
 }
 
 // dropDispensable records the rejected summaries and digests as sent, so that they do not delay later notifications. A mail server can
@@ -207,7 +212,13 @@ func (r *Reconciler) deliver(
 		d.remaining = slices.Concat(d.remaining, halves)
 		random.Shuffle(len(d.remaining), func(i, j int) { d.remaining[i], d.remaining[j] = d.remaining[j], d.remaining[i] })
 	}
-	return d.rejection
+	if d.rejection != nil {
+		return d.rejection
+	}
+
+	logChangedAlerts(ctx, target, m)
+	logRecovery(ctx, target, d)
+	return nil
 }
 
 // deliverMessage sends a message and records the delivery in the sink's status and in each Finding's status.
@@ -254,6 +265,7 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 	if message.IsEmpty() || m.acceptedParts.Has(content) {
 		return nil
 	}
+	ctx = logf.IntoContext(ctx, r.messageLog(ctx, message.Message))
 	var err error
 	if message.Sink.Type == candorv1alpha1.SinkEmail {
 		err = r.sendEmail(ctx, to, message.Message, m)
@@ -262,6 +274,9 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 	}
 	r.Metrics.CountNotification(message.Message, err)
 	m.delivery.hasAccepted = m.delivery.hasAccepted || err == nil
+	if err == nil {
+		m.delivery.firing.add(message.Alerts)
+	}
 	if err == nil && message.IsChatPart() {
 		m.acceptedParts.Insert(content)
 	}

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"k8s.io/utils/clock"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
@@ -117,6 +118,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message sinkforma
 	_, _ = io.Copy(io.Discard, response.Body) // drain the body so that the connection can be reused
 	status := response.StatusCode
 	if status >= 200 && status <= 299 {
+		logf.FromContext(ctx).Info("Sent a message", "sinkType", message.Sink.Type)
 		return nil
 	}
 	advice := sinkformat.FormatOf(message.Sink).Advice(status)

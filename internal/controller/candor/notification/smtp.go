@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/wneessen/go-mail/smtp"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
@@ -41,6 +42,9 @@ func (c *SinkClient) sendMail(
 	if err == nil {
 		refused, err = transmit(session, to.email.From, recipients, content)
 		defer func() { _ = session.Quit() }() // the result is known, and a retry would repeat an accepted mail
+	}
+	if accepted := len(recipients) - len(refused); err == nil && accepted > 0 {
+		logf.FromContext(ctx).Info("Sent a message", "sinkType", candorv1alpha1.SinkEmail, "recipients", accepted)
 	}
 	switch _, isSinkError := errors.AsType[*SinkError](err); {
 	case err == nil, isSinkError:
