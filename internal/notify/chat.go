@@ -237,7 +237,9 @@ func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 		return
 	}
 	m, isComplete := c.dailyMessage(list, p.Messages)
-	if isComplete && c.receivesDigests() {
+	if !c.receivesDigests() {
+		c.addEndings(&m)
+	} else if isComplete {
 		isComplete = c.setProgress(&m, list)
 	}
 	if isComplete {

@@ -17,13 +17,18 @@ import (
 // dailyInterval is the time between the daily messages to a chat sink that receives no digests.
 const dailyInterval = 24 * time.Hour
 
-// dailyDelay returns the time until the daily message is due. Without digests, that is always at the same time of day, and only if
-// changes were deferred.
+// dailyDelay returns the time until the daily message is due. Without digests, it is due only if changes were deferred, or if a step
+// has changed.
 func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	if c.receivesDigests() {
 		return c.digestDelay()
 	}
+
 	last := c.status.LastDigestTime.Time
+	if len(c.listEndings()) > 0 { // A step has no time at which it changed, so only the limit of one message a day applies.
+		return timeRemaining(last, dailyInterval, c.now)
+	}
+
 	var oldest time.Time
 	for _, f := range list {
 		if isSentByID(f) && c.selects(f) {

@@ -36,6 +36,10 @@ type Message struct {
 	pending []pendingEvent
 	// receipt holds what the delivery sets in the sink's status.
 	receipt candorv1alpha1.SinkStatus
+	// stepRecords holds the steps that the delivery records in the sink's status. If liveSubjects is set, the records of all other subjects
+	// are removed.
+	stepRecords  stepRecords
+	liveSubjects sets.Set[string]
 	// announcing is set if the sink's status records the lines in News.
 	announcing announcing
 	// division is set if the message is a part of another one.
@@ -187,6 +191,12 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.ChecksStartTime = cmp.Or(m.receipt.ChecksStartTime, status.ChecksStartTime)
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
+	status.NotifiedSteps = m.recordSteps(status.NotifiedSteps)
+	if !m.receipt.LastOverviewTime.IsZero() {
+		status.LastOverviewTime = m.receipt.LastOverviewTime
+		status.ConcernsHash = m.receipt.ConcernsHash
+	}
+
 	status.Announcements = slices.Concat(status.Announcements, m.receipt.Announcements)
 	isSentDigest := m.Kind == sinkformat.KindDigest && !m.IsEmpty()
 	if m.IsAnnouncement() || isSentDigest { // nothing expires during an outage, and expiry alone causes no write

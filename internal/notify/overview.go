@@ -6,9 +6,11 @@ package notify
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -46,6 +48,9 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 	o.Scans = c.countScans(list)
 	m.Overview, m.Steps = o.Overview, c.describeTasks(o.todo.First(maxSteps))
 	m.receipt.Announcements = c.summaryAnnouncements(m.Overview)
+	m.receipt.LastOverviewTime = metav1.NewTime(c.now)
+	m.receipt.ConcernsHash = hashConcerns(m.ListConcerns())
+	m.addFollowUps(c.listFollowUps(firstUpdateOf(m.Steps)), 0) // This records the steps that the summary has, and adds none.
 	return true
 }
 
@@ -70,23 +75,27 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 		countOpen(o.progressOf(whole), open, len(alike))
 		c.addOpen(o, alike, open)
 	}
-	ready := o.updates.ListReady(c.selectsProposal)
-	o.PullRequests, o.ShortLived, o.Scans = len(ready), c.countShortLived(list, since), c.countScans(list)
+	o.ShortLived, o.Scans = c.countShortLived(list, since), c.countScans(list)
 	lasting := slices.DeleteFunc(slices.Clone(list), c.wasShortLived) // the changes of the others are no reason for a message
 	m.Digest, m.Overview, m.Steps = c.buildDigest(lasting, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
-	for _, u := range ready {
-		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
-		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, isListed) {
-			m.Steps = append(m.Steps, sinkformat.Todo{Update: &u.Step})
-		}
-	}
-	c.addUndeployed(m)
-	c.addWarnings(m)
 
-	if m.IsQuietDay() {
+	followUps := c.listFollowUps(firstUpdateOf(m.Steps))
+	hasChangedSteps := c.addDigestSteps(m, followUps)
+	c.addPullRequests(m, o.updates.ListReady(c.selectsProposal), followUps)
+	c.addUndeployed(m)
+	rejected := c.listRejectedPullRequests()
+	m.addWarnings(rejected)
+
+	concerns := slices.Concat(m.ListConcerns(), slices.Sorted(maps.Keys(rejected)))
+	facts := digestFacts{hasChanges: m.HasChanges() || hasChangedSteps, concernsHash: hashConcerns(concerns), followUps: followUps}
+	m.receipt.ConcernsHash = facts.concernsHash
+	m.receipt.LastOverviewTime = metav1.NewTime(c.now)
+
+	if !c.isDigestNeeded(facts) {
 		m.Digest = nil
 		m.Overview = nil
 		m.Steps = nil
+		m.receipt.LastOverviewTime = c.lastOverviewTime()
 	}
 	return true
 }

@@ -177,7 +177,7 @@ func TestTheDigestShowsProgressAndPullRequests(t *testing.T) {
 	scans := &fakeScanner{own: reportsBetween(day, 0), causes: []coverage.Cause{"", ""}}
 	s.target.DigestInterval, s.target.Scanner = day, scans
 	outdated := withPullRequest(s.finding("web"), 8)
-	outdated.Status.PullRequest.Caveat = "Outdated"
+	outdated.UID, outdated.Status.PullRequest.Caveat = "outdated", "Outdated"
 	s.target.setUpdates(outdated, withPullRequest(s.finding("api"), 7), withPullRequest(s.finding("web"), 7))
 	s.release("api", backlog)
 	s.release("web", backlog, "CVE-3 HIGH unfixed")
@@ -191,7 +191,7 @@ func TestTheDigestShowsProgressAndPullRequests(t *testing.T) {
 Last 24 hours: 4 occurrences of 2 vulnerabilities fixed, 1 occurrence of 1 vulnerability added, 1 short-lived workload ended.
 Vulnerabilities: 2 open (1 critical, 1 with a fix), with 3 occurrences in 2 containers.
 Scanned: 2 of 2 containers.
-Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
+Pull requests: 1 ready to merge, 1 needs a person. See kubectl candor updates -n team-a.
 
 Next steps
 1. shop/api:1.0, one of 2 images in 2 containers, has CRITICAL CVE-0.
@@ -199,7 +199,10 @@ The update to 1.27.5 may leave CVE-0.
 Update or rebuild the 2 images, which all have CVE-0. To list all that have it, run kubectl candor cve CVE-0 -n team-a
 Details: kubectl candor fix api -n team-a
 
-2. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
+2. web 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
+Needs a person: Do not merge https://git.example.com/pulls/8, which no longer matches its scan.
+
+3. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
 Merge https://git.example.com/pulls/7.`))
 }
 

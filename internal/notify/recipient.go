@@ -66,14 +66,17 @@ func (r *recipient) isRelevant(f *candorv1alpha1.Finding) bool {
 // minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum
 // applies.
 func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
-	return cmp.Or(findings.RankOf(string(r.Sink.MinSeverity)), policy.MinRankFor(r.Policy, f))
+	return cmp.Or(r.sinkMinRank(), policy.MinRankFor(r.Policy, f))
 }
+
+// sinkMinRank returns findings.Unknown if the sink has no minimum severity of its own.
+func (r *recipient) sinkMinRank() findings.Rank { return findings.RankOf(string(r.Sink.MinSeverity)) }
 
 // minExploitedRank is like minRank for a Finding with known exploits.
 func (r *recipient) minExploitedRank() findings.Rank {
 	ordinary := policy.MinRank(r.Policy)
 	exploited := cmp.Or(findings.RankOf(string(r.Policy.Spec.ExploitedMinSeverity)), ordinary)
-	return cmp.Or(findings.RankOf(string(r.Sink.MinSeverity)), min(ordinary, exploited))
+	return cmp.Or(r.sinkMinRank(), min(ordinary, exploited))
 }
 
 func (r *recipient) subscribesTo(event candorv1alpha1.EventType) bool {

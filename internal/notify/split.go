@@ -91,6 +91,7 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 func (m Message) splitSteps(middle int) (first, second Message) {
 	first = Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
 	first.Steps = m.Steps[:middle]
+	first.PostponedSteps = 0
 	first.Key = hash(m.Key, "first steps")
 
 	second = Message{Message: m.Message}

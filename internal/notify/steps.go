@@ -10,17 +10,16 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// maxSteps is the number of steps in a summary or a digest.
+// maxSteps is the number of steps in a summary, and in a digest in which no step has changed.
 const maxSteps = 3
 
 // describeTasks returns the steps of a summary or a digest.
@@ -73,12 +72,62 @@ func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []
 	}
 }
 
-// selectsRollout takes the severity from the running image if there is no offer, as during a chart's upgrade.
-func (c chatPlanner) selectsRollout(u *candorv1alpha1.ImageUpdate) bool {
-	if offer := imageupdate.WithLinkedOffer(u).Status.Offer(); offer != nil {
-		return c.selectsProposal(offer)
+// firstUpdateOf returns the ImageUpdate of the first step, or nil.
+func firstUpdateOf(steps []sinkformat.Todo) *candorv1alpha1.ImageUpdate {
+	if len(steps) == 0 || steps[0].Update == nil {
+		return nil
 	}
-	return imageupdate.ScanUrgency(u).Worst.Rank >= findings.RankOf(string(c.Sink.MinSeverity))
+	return steps[0].Task.Update.Resource
+}
+
+// addDigestSteps adds the steps that have changed, and then the fixes for new exploits. It reports whether any step has changed.
+func (c chatPlanner) addDigestSteps(m *Message, followUps []followUp) bool {
+	changed := listChanged(followUps, parseStepRecords(c.status.NotifiedSteps), !c.predatesReminders())
+	if c.predatesReminders() { // Earlier versions listed the first step every day, even if it was an ending.
+		changed = slices.DeleteFunc(changed, func(f followUp) bool { return slices.ContainsFunc(m.Steps, f.todo.IsSame) })
+	}
+
+	limit := len(m.Steps) + maxLinks
+	postponed := m.addFollowUps(changed, limit)
+	m.PostponedSteps = len(postponed)
+	m.addFollowUps(slices.DeleteFunc(slices.Clone(followUps), func(f followUp) bool { return !f.isUrgent }), limit)
+
+	m.liveSubjects = c.listSubjects()
+	for _, f := range followUps {
+		if !slices.ContainsFunc(postponed, func(other followUp) bool { return other.subject == f.subject }) {
+			m.stepRecords = append(m.stepRecords, f.stepRecord)
+		}
+	}
+	return len(changed) > 0
+}
+
+// addPullRequests counts the open pull requests in a digest. It fills the remaining places with those that are ready, and then with the
+// other steps that wait for a person.
+func (c chatPlanner) addPullRequests(m *Message, ready []*nextstep.Update, followUps []followUp) {
+	var waiting []sinkformat.Todo
+	for _, u := range ready {
+		waiting = append(waiting, sinkformat.Todo{Update: &u.Step})
+	}
+
+	stuck := sets.New[string]()
+	for _, f := range followUps {
+		if !f.awaitsPerson {
+			continue
+		}
+
+		waiting = append(waiting, f.todo)
+		if step := f.todo.Update; step.State == nextstep.NeedsPerson && step.PullRequest != "" {
+			stuck.Insert(step.PullRequest)
+		}
+	}
+	m.Overview.PullRequests = len(ready)
+	m.Overview.StuckPullRequests = len(stuck)
+
+	for _, step := range waiting {
+		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, step.IsSame) {
+			m.Steps = append(m.Steps, step)
+		}
+	}
 }
 
 // addUndeployed adds the merged fixes to a digest that are not deployed without a person. A rollout that is in progress needs no one.
@@ -87,7 +136,7 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	for i := range c.Updates {
 		u := &c.Updates[i]
 		step := nextstep.Of(u)
-		if step.RolloutKey() != "" && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsRollout(u) {
+		if step.RolloutKey() != "" && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsUpdate(u) {
 			undeployed = append(undeployed, step)
 		}
 	}
@@ -97,16 +146,14 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.RolloutKey() == b.RolloutKey() })
 	m.Overview.Undeployed = len(undeployed)
 	for _, step := range undeployed[:min(len(undeployed), maxSteps)] {
-		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.RolloutKey() == step.RolloutKey() }
-		if !slices.ContainsFunc(m.Steps, isListed) {
-			m.Steps = append(m.Steps, sinkformat.Todo{Update: &step})
+		if todo := (sinkformat.Todo{Update: &step}); !slices.ContainsFunc(m.Steps, todo.IsSame) {
+			m.Steps = append(m.Steps, todo)
 		}
 	}
 }
 
-// addWarnings adds the pull requests of other tools whose version is rejected to a digest, unless one of its steps names them. A warning
-// can be about an image without any proposal or Finding, and then has no other message.
-func (c chatPlanner) addWarnings(m *Message) {
+// listRejectedPullRequests returns the pull requests of other tools whose version is rejected, by URL.
+func (c chatPlanner) listRejectedPullRequests() map[string]nextstep.OtherPullRequest {
 	byURL := map[string]nextstep.OtherPullRequest{}
 	for i := range c.Updates {
 		for _, other := range nextstep.Of(&c.Updates[i]).Others {
@@ -115,6 +162,13 @@ func (c chatPlanner) addWarnings(m *Message) {
 			}
 		}
 	}
+	return byURL
+}
+
+// addWarnings adds the rejected pull requests to a digest, unless one of its steps names them. A warning can be about an image without any
+// proposal or Finding, and then has no other message.
+func (m *Message) addWarnings(rejected map[string]nextstep.OtherPullRequest) {
+	byURL := maps.Clone(rejected)
 	for _, step := range m.Steps {
 		if step.Update == nil {
 			continue

@@ -161,6 +161,7 @@ func (l *timeline) deliver() []string {
 	for range 2 {
 		l.now = l.now.Add(time.Minute)
 		plan := l.target.Plan(l.findings, l.now)
+		AddAdvice(plan.Messages, l.target.Updates, l.findings)
 		states := plan.States
 		l.target.Policy.Status.Sinks[0] = plan.Status
 		for _, m := range plan.Messages {
@@ -172,6 +173,7 @@ func (l *timeline) deliver() []string {
 			request, err := m.Request()
 			l.Expect(err).NotTo(HaveOccurred())
 			l.bodies = append(l.bodies, string(request.Body))
+			l.storeUpdates(m.Updates)
 			for _, line := range m.News {
 				for _, id := range line.IDs {
 					announced = append(announced, id.ID+" "+string(line.Change))
@@ -191,6 +193,13 @@ func (l *timeline) deliver() []string {
 		}
 	}
 	return announced
+}
+
+func (l *timeline) storeUpdates(delivered []sinkformat.Update) {
+	for _, update := range delivered {
+		i := slices.IndexFunc(l.target.Updates, func(u candorv1alpha1.ImageUpdate) bool { return u.UID == update.UID })
+		l.target.Updates[i].Status.NotifiedDigests = map[string]string{StateKey(l.target.Policy, l.target.Sink.Name): DeliveryKey(update)}
+	}
 }
 
 func (l *timeline) store(s FindingState) {

@@ -57,6 +57,9 @@ func (r *recipient) addUpdates(plan *Plan) {
 		}
 		m := r.newMessage(sinkformat.KindUpdates, key...)
 		m.Updates = batch
+		if sinkformat.FormatOf(r.Sink).IsChat {
+			r.addWithdrawals(&m)
+		}
 		plan.add(m)
 	}
 }
@@ -107,7 +110,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		if isChat {
 			link = LinkKey(u, r.now)
 		}
-		isKnown := isNotified(u, r.Updates, r.key)
+		isKnown := isNotified(u, u.Status.Offer(), r.Updates, r.key)
 		if isKnown && !lacksLink(link, r.Updates, r.key) {
 			continue
 		}
@@ -163,7 +166,7 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 	switch {
 	case j.IsWarning() && !j.AwaitsJudgment(): // an upgrade must not announce Candor's own version as well
 		return u
-	case u.Status.Offer() != nil && isNotified(u, r.Updates, r.key):
+	case u.Status.Offer() != nil && isNotified(u, u.Status.Offer(), r.Updates, r.key):
 		return u
 	default:
 		return linked
@@ -171,7 +174,7 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 }
 
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
-	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity))
+	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= r.sinkMinRank()
 }
 
 func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step, link string) sinkformat.Update {
@@ -195,13 +198,13 @@ func ProposalKey(p *candorv1alpha1.Candidate) string {
 	return p.Digest
 }
 
-// isNotified reports whether a sink has received u's offer. Another ImageUpdate of the release or of the image can have the record.
-func isNotified(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate, stateKey string) bool {
-	offer := u.Status.Offer()
+// isNotified reports whether a sink has received a version as u's latest offer. Another ImageUpdate of the release or of the image can
+// have the record.
+func isNotified(u *candorv1alpha1.ImageUpdate, offer *candorv1alpha1.Candidate, all []candorv1alpha1.ImageUpdate, stateKey string) bool {
 	key := ProposalKey(offer)
 	hasRecord := func(u *candorv1alpha1.ImageUpdate) bool {
 		recorded, _, _ := strings.Cut(u.Status.NotifiedDigests[stateKey], linkPrefix)
-		return recorded == key
+		return recorded != "" && recorded == key
 	}
 
 	if hasRecord(u) {

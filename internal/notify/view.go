@@ -40,7 +40,7 @@ type viewer struct {
 
 func (r *recipient) viewerOf(f *candorv1alpha1.Finding) viewer {
 	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*r.Policy}, f.Spec.Source.Provider)
-	own := findings.RankOf(string(r.Sink.MinSeverity))
+	own := r.sinkMinRank()
 	v := viewer{filter: filter, now: later(r.now, EntriesTime(f))}
 	v.minRank = cmp.Or(own, filter.MinRank)
 	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)

@@ -348,9 +348,27 @@ type SinkStatus struct {
 	// +optional
 	SummaryTime metav1.Time `json:"summaryTime,omitzero"`
 
-	// lastDigestTime is the time when the most recent daily summary or daily message was sent to the sink.
+	// lastDigestTime is the time when the most recent daily summary or daily message was sent to the sink, or omitted on a quiet day.
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
+
+	// lastOverviewTime is the time when a chat or Email sink last received its initial summary or a daily summary. The next reminder is
+	// due seven summary intervals later.
+	// +optional
+	LastOverviewTime metav1.Time `json:"lastOverviewTime,omitzero"`
+
+	// concernsHash identifies what was overdue, exploited or unscanned in that summary. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	ConcernsHash string `json:"concernsHash,omitempty"`
+
+	// notifiedSteps records the state in which a chat or Email sink has received the steps of up to 256 image updates. This field is
+	// internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=4096
+	NotifiedSteps string `json:"notifiedSteps,omitempty"`
 
 	// deadlinesTime is the time up to which a chat or Email sink has been notified of the deadlines of vulnerabilities.
 	// +optional

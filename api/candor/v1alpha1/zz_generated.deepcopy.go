@@ -2536,6 +2536,7 @@ func (in *SinkStatus) DeepCopyInto(out *SinkStatus) {
 	in.GreetingTime.DeepCopyInto(&out.GreetingTime)
 	in.SummaryTime.DeepCopyInto(&out.SummaryTime)
 	in.LastDigestTime.DeepCopyInto(&out.LastDigestTime)
+	in.LastOverviewTime.DeepCopyInto(&out.LastOverviewTime)
 	in.DeadlinesTime.DeepCopyInto(&out.DeadlinesTime)
 	in.FixesStartTime.DeepCopyInto(&out.FixesStartTime)
 	in.ChecksStartTime.DeepCopyInto(&out.ChecksStartTime)

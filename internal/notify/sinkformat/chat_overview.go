@@ -41,7 +41,7 @@ func (m Message) describeSubscription() string {
 // describeDigest returns the progress, the changes that the sink has not received, and the next steps.
 func (m Message) describeDigest(maxItems int) []section {
 	if m.Digest == nil {
-		return slices.Concat(m.describeChanges(maxItems), m.describeNextStep(maxItems))
+		return slices.Concat(m.describeChanges(maxItems), m.describeNextStep(maxItems), m.describeSteps())
 	}
 	// Each kind has its own limit, so that one release with many known vulnerabilities does not displace a new one.
 	news, routine := m, m
@@ -59,9 +59,10 @@ func (m Message) describeDigest(maxItems int) []section {
 	}
 	lead := slices.Concat(o.describeProgress(d.WindowSeconds), m.describeOpen(d.Summary, d.Stale), o.describeExploited(),
 		o.describeOutage(), o.Scans.describe(m.namespaceFlag()))
-	if o.PullRequests > 0 {
+	open := counts{}.with(o.PullRequests, "ready to merge").with(o.StuckPullRequests, choose(o.StuckPullRequests, "needs a person", "need a person"))
+	if len(open) > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
-		lead = append(lead, line{bold("Pull requests"), plain(": %d ready to merge. See ", o.PullRequests), command, plain(".")})
+		lead = append(lead, line{bold("Pull requests"), plain(": %s. See ", open), command, plain(".")})
 	}
 	if o.Undeployed > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)

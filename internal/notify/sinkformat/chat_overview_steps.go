@@ -35,13 +35,23 @@ func (m Message) describeSteps() []section {
 		}
 		sections = append(sections, lines)
 	}
-	if len(sections) > 0 {
-		sections[0] = slices.Insert(sections[0], 0, line{bold("Next steps")})
+	if len(sections) == 0 {
+		return nil
+	}
+
+	sections[0] = slices.Insert(sections[0], 0, line{bold("Next steps")})
+	if n := m.PostponedSteps; n > 0 {
+		more := plain("%d more %s changed. Candor lists %s next time, or run ", n, choose(n, "update has", "updates have"), choose(n, "it", "them"))
+		sections = append(sections, section{{more, code("kubectl candor updates "+m.namespaceFlag(), maxChatName)}})
 	}
 	return sections
 }
 
 func (m Message) describeTodo(s Todo, room int) section {
+	if s.Withdrawal != nil {
+		return s.Withdrawal.describe()
+	}
+
 	t, u := s.Task, s.Update
 	if t == nil {
 		return m.describeFurtherUpdate(*u, room)

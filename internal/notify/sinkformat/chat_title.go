@@ -67,11 +67,12 @@ func (m Message) withCluster(title string) string {
 // titleWithState adds the changes and what is open. Each part of a divided message has only one of them, or only the steps.
 func (m Message) titleWithState(name string) string {
 	prefix, topics := m.withCluster(name)+": ", m.topics()
-	if m.Overview != nil && m.Overview.Undeployed > 0 {
-		undeployed := topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"}
-		i := slices.IndexFunc(append(slices.Clip(topics), undeployed), func(t topic) bool { return t.risk.total == 0 || t.class() == routineTopic })
-		topics = slices.Insert(topics, i, undeployed) // after the open problems
+	afterOpenProblems := slices.IndexFunc(topics, func(t topic) bool { return t.risk.total == 0 || t.class() == routineTopic })
+	if afterOpenProblems < 0 {
+		afterOpenProblems = len(topics)
 	}
+	topics = slices.Insert(topics, afterOpenProblems, m.stepTopics()...)
+
 	switch {
 	case m.Overview == nil && len(topics) == 0:
 		return prefix + "next steps"
@@ -82,6 +83,18 @@ func (m Message) titleWithState(name string) string {
 	default:
 		return fitTopics(prefix, topics, "; "+m.headline())
 	}
+}
+
+func (m Message) stepTopics() []topic {
+	var topics []topic
+	withdrawals := slices.DeleteFunc(slices.Clone(m.Steps), func(s Todo) bool { return s.Withdrawal == nil })
+	if len(withdrawals) > 0 {
+		topics = append(topics, topic{text: findings.FormatCount(len(withdrawals), "proposal") + " withdrawn"})
+	}
+	if m.Overview != nil && m.Overview.Undeployed > 0 {
+		topics = append(topics, topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"})
+	}
+	return topics
 }
 
 // headline returns a text such as "12 open vulnerabilities (2 CRITICAL, 1 exploited)".

@@ -63,11 +63,13 @@ type Message struct {
 
 	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
 	News []NewsLine
-	// Overview and Steps are set only for chat sinks, in addition to Summary or Digest.
+	// Overview and Steps are set only for chat sinks, in addition to Summary or Digest. The daily message can also have Steps.
 	Overview *Overview
 	Steps    []Todo
 	// EarlierSteps is the number of steps that other parts of a divided message have before these.
 	EarlierSteps int
+	// PostponedSteps is the number of changed steps that are left to the next daily message.
+	PostponedSteps int
 	// IsShortened is true if the sink has rejected the message, which cannot be divided. See CanShorten.
 	IsShortened bool
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.

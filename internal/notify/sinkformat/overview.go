@@ -4,6 +4,7 @@
 package sinkformat
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -35,6 +36,8 @@ type Overview struct {
 	Scans     Scans
 	// PullRequests is the number of pull requests that are ready to merge.
 	PullRequests int
+	// StuckPullRequests is the number of open pull requests that need more than a merge, for example because a check has failed.
+	StuckPullRequests int
 	// Undeployed is the number of merged fixes that are not deployed without a person.
 	Undeployed int
 	// Warnings holds the pull requests of other tools that should not be merged, and that no step names.
@@ -125,19 +128,25 @@ type Todo struct {
 	IDs []NewsID
 	// Note is the summary of a Finding without IDs, or a remark about a rebuild. It can contain third-party text.
 	Note string
+	// Withdrawal is set instead of the other fields for a proposal that is taken back.
+	Withdrawal *Withdrawal
 }
 
-// hasWaitingFix reports whether Candor has found a step that a person can take.
-func (t Todo) hasWaitingFix() bool {
-	if t.Update == nil {
-		return false
-	}
+// IsSame reports whether two steps ask for the same action, so that a message needs only one of them.
+func (t Todo) IsSame(other Todo) bool {
+	a, b := t.Update, other.Update
 
-	switch candorv1alpha1.AdviceAction(t.Update.Reason) {
-	case candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceAwaitFix: // these only restate the open vulnerabilities
+	switch {
+	case t.Withdrawal != nil && other.Withdrawal != nil:
+		return *t.Withdrawal == *other.Withdrawal
+	case a == nil || b == nil:
 		return false
+	case a.PullRequest != "" || b.PullRequest != "":
+		return a.PullRequest == b.PullRequest
+	case a.RolloutKey() != "" || b.RolloutKey() != "":
+		return a.RolloutKey() == b.RolloutKey()
 	default:
-		return t.Update.State == nextstep.NeedsPerson || t.Update.State == nextstep.Blocked
+		return a.Summary == b.Summary && a.Key() == b.Key()
 	}
 }
 
@@ -154,16 +163,41 @@ func (o *Overview) hasGaps() bool {
 	return o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero() || o.ExploitOutages.KEV != nil
 }
 
-// IsQuietDay reports whether a digest for chat or email would only repeat the open problems. Its Digest and Overview must be set.
-func (m Message) IsQuietDay() bool {
+// HasChanges reports whether a Finding or an entry has changed since the previous digest. m's Digest and Overview must be set.
+func (m Message) HasChanges() bool {
 	o := m.Overview
-	hasChanges := len(m.News) > 0 || len(m.Events) > 0 || m.Digest.hasChanges()
 	hasProgress := o.Vulnerabilities.hasChanges() || o.Checks.hasChanges()
-	hasFix := o.PullRequests > 0 || o.Undeployed > 0 || slices.ContainsFunc(m.Steps, Todo.hasWaitingFix)
-	awaitsPerson := hasFix || len(o.Warnings) > 0 || m.Digest.Overdue > 0
-	mayMissNews := o.hasGaps() || o.Scans.IsUnknown || o.ExploitOutages.EPSS != nil || m.Digest.Stale > 0
 
-	return !hasChanges && !hasProgress && !awaitsPerson && !mayMissNews
+	return hasProgress || len(m.News) > 0 || len(m.Events) > 0 || len(m.Digest.Changes) > 0
+}
+
+// ListConcerns returns a text for each thing that is overdue, exploited or unscanned, for comparison with another day. It omits the numbers
+// of occurrences and of scanned containers, which change with every Job. m's Overview must be set, and its Summary or its Digest.
+func (m Message) ListConcerns() []string {
+	o := m.Overview
+	var concerns []string
+	add := func(isConcern bool, values ...any) {
+		if isConcern {
+			concerns = append(concerns, fmt.Sprint(values...))
+		}
+	}
+
+	summary := m.Summary
+	if m.Digest != nil {
+		summary = &m.Digest.Summary
+		add(m.Digest.Stale > 0, "stale", m.Digest.Stale)
+	}
+
+	overdue := o.Vulnerabilities.Overdue.ids.Union(o.Checks.Overdue.ids)
+	add(summary.Overdue > 0, "overdue", sets.List(overdue))
+	add(len(o.Vulnerabilities.Exploited.ids) > 0, "exploited", sets.List(o.Vulnerabilities.Exploited.ids))
+
+	add(o.Scans.Cause != "", "unscanned", o.Scans.Containers-o.Scans.Scanned-o.Scans.Accepted)
+	add(!o.Scans.StoppedTime.IsZero(), "scans stopped")
+	add(o.Scans.IsUnknown, "scans unknown")
+	add(o.ExploitOutages.KEV != nil, "KEV outage")
+	add(o.ExploitOutages.EPSS != nil, "EPSS outage")
+	return concerns
 }
 
 func (p Progress) isEmpty() bool { return p.Open.occurrences == 0 && !p.hasChanges() }

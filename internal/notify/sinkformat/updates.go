@@ -31,6 +31,8 @@ type Update struct {
 	Step nextstep.Step `json:"-"`
 	// LinkKey is set for chat if the Step names a pull request that removes a new exploit.
 	LinkKey string `json:"-"`
+	// Withdrawals is set for chat if the proposal replaces a version that a later scan has rejected.
+	Withdrawals []Withdrawal `json:"-"`
 }
 
 // HighestRank returns the highest severity that has a count.
@@ -46,7 +48,7 @@ func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 
 // describeUpdates returns the sections for m's image updates.
 func (m Message) describeUpdates(maxItems int) []section {
-	var sections []section
+	sections := m.describeWithdrawals()
 	causes := nextstep.Causes{}
 	groups := m.groupUpdates()
 	for _, group := range groups[:min(len(groups), maxItems)] {
@@ -63,6 +65,20 @@ func (m Message) describeUpdates(maxItems int) []section {
 	}
 	if omitted := len(groups) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})
+	}
+	return sections
+}
+
+func (m Message) describeWithdrawals() []section {
+	var sections []section
+	described := sets.New[Withdrawal]()
+	for _, u := range m.Updates {
+		for _, w := range u.Withdrawals {
+			if !described.Has(w) {
+				described.Insert(w)
+				sections = append(sections, w.describe())
+			}
+		}
 	}
 	return sections
 }

@@ -1,0 +1,96 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// Only this file reads and writes status.sinks[].notifiedSteps. The value is a list of SUBJECT:STATE, separated by spaces, latest first.
+const (
+	subjectLength, stateLength = 8, 5
+	// maxStepRecords keeps the records of 100 sinks well below the size limit of a resource.
+	maxStepRecords = 256
+	// stateUnknown differs from every state.
+	stateUnknown = "?"
+)
+
+// stepRecord is the state in which a chat sink has received a step. Both fields are short hashes.
+type stepRecord struct {
+	// subject identifies the ImageUpdate and the version that the step is about.
+	subject string
+	state   string
+}
+
+type stepRecords []stepRecord
+
+// subjectOf returns the same subject for all images of a Helm release. c is nil for a step without a version.
+func subjectOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	switch {
+	case c == nil:
+		return hash(string(u.UID))[:subjectLength]
+	case c.Chart != nil:
+		return hash(ProposalKey(c))[:subjectLength]
+	default:
+		return hash(string(u.UID), ProposalKey(c))[:subjectLength]
+	}
+}
+
+// listSubjects returns the subjects whose records are still needed. They include the steps that wait for Candor, so that a step is no
+// change when it returns from a repeated scan.
+func (r *recipient) listSubjects() sets.Set[string] {
+	subjects := sets.New[string]()
+	for i := range r.Updates {
+		u := &r.Updates[i]
+		if u.Status.State == candorv1alpha1.UpdateObsolete {
+			continue
+		}
+
+		subjects.Insert(subjectOf(u, nil), subjectOf(u, u.Status.Offer()))
+		for j := range u.Status.Candidates {
+			subjects.Insert(subjectOf(u, &u.Status.Candidates[j]))
+		}
+	}
+	return subjects
+}
+
+// stateOf returns "" for a subject without a record.
+func (l stepRecords) stateOf(subject string) string {
+	if i := slices.IndexFunc(l, func(r stepRecord) bool { return r.subject == subject }); i >= 0 {
+		return l[i].state
+	}
+	return ""
+}
+
+func parseStepRecords(stored string) stepRecords {
+	var list stepRecords
+	for field := range strings.FieldsSeq(stored) {
+		subject, state, _ := strings.Cut(field, ":")
+		list = append(list, stepRecord{subject, state})
+	}
+	return list
+}
+
+// recordSteps returns the stored value with the steps that m delivers. If the list is full, the oldest records are dropped.
+func (m Message) recordSteps(stored string) string {
+	earlier := parseStepRecords(stored)
+	if m.liveSubjects != nil {
+		earlier = slices.DeleteFunc(earlier, func(r stepRecord) bool { return !m.liveSubjects.Has(r.subject) })
+	}
+
+	var fields []string
+	listed := sets.New[string]()
+	for _, r := range slices.Concat(m.stepRecords, earlier) {
+		if !listed.Has(r.subject) && len(fields) < maxStepRecords {
+			listed.Insert(r.subject)
+			fields = append(fields, r.subject+":"+r.state)
+		}
+	}
+	return strings.Join(fields, " ")
+}
