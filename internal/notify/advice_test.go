@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
 func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
@@ -58,5 +59,40 @@ func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
 			s.Expect(strings.Count(body.Text, "Next step")).To(Equal(1), "without advice, the command is the step")
 			s.Expect(body.Text).To(HaveSuffix("`kubectl candor fix api -n team-a`"))
 		})
+	}
+}
+
+func TestTheCommandNamesAFindingThatHasTheNamedID(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.scan("api", backlog, "CVE-1 HIGH")
+	s.scan("web", backlog, "CVE-2 HIGH")
+	s.deliver()
+
+	s.Expect(s.lastText()).To(And(ContainSubstring("CVE-2, CVE-1 are new"), HaveSuffix("remove CVE-2, run kubectl candor fix web -n team-a")))
+}
+
+func TestADeadlineLinksThePullRequestThatWouldMeetIt(t *testing.T) {
+	backlogOf := []string{"CVE-3 CRITICAL", "CVE-4 CRITICAL curl", "CVE-5 CRITICAL xz", "CVE-6 CRITICAL bash"}
+
+	for name, test := range map[string]struct {
+		entries  []string
+		caveat   candorv1alpha1.Caveat
+		isLinked bool
+	}{
+		"one package":               {entries: backlogOf[:1], isLinked: true},
+		"a backlog":                 {entries: backlogOf, isLinked: true},
+		"an ID that it leaves":      {entries: backlogOf[1:2]},
+		"a pull request that fails": {entries: backlogOf[:1], caveat: candorv1alpha1.CaveatChecksFailed},
+	} {
+		s := newScanner(t, sinkserver.Slack, withDeadlines)
+		u := withPullRequest(s.summarize("web", test.entries...), 7)
+		u.Status.PullRequest.Caveat = test.caveat
+		s.target.setUpdates(u)
+		s.deliver()
+		s.deliverAfter(4 * day)
+
+		text := s.textAfter(2 * day)
+		s.Expect(text).To(ContainSubstring("overdue in team-a"), name)
+		s.Expect(strings.Contains(text, "Next step for shop/web:1.0: Merge "+firstPull)).To(Equal(test.isLinked), name+": "+text)
 	}
 }

@@ -71,8 +71,14 @@ func (s *changeSet) add(details Details, told position, changes []itemChange) {
 	workload, v, keyOf := c.workloadOf(f, told), c.viewerOf(f), newsKey(f)
 	policies := c.Policies.For(findings.IdentityOf(f))
 	byID := make(map[string]*sharedChange, len(changes))
+	byFixingImage := map[string]*sinkformat.Workload{"": workload}
 	for _, changed := range changes {
-		item := changed.item
+		item, image := changed.item, changed.fixedBy()
+		if byFixingImage[image] == nil { // A daily message can cover several releases of one workload.
+			byFixingImage[image] = new(*workload)
+			byFixingImage[image].FixedBy = image
+		}
+
 		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item), isNewWorkload: told.isNew && !workload.IsReassigned}
 		key.exploitHiddenBy, key.isDeleted = v.exploitHiddenBy(item, v.now), workload.IsDeleted
 		if changed.change == sinkformat.NewsNew && item.AppearanceTime().After(told.time) && !workload.IsReassigned {
@@ -82,7 +88,7 @@ func (s *changeSet) add(details Details, told position, changes []itemChange) {
 			s.byKey[key] = &sharedChange{id: c.newsID(f, item.ID, key.view), packages: sets.New[string]()}
 		}
 		shared := s.byKey[key]
-		shared.workloads = append(shared.workloads, workload)
+		shared.workloads = append(shared.workloads, byFixingImage[image])
 		if item.Outcome == "" {
 			shared.dueTime = earlier(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
 			shared.id.IsOverdue = isPast(metav1.NewTime(shared.dueTime), c.now)

@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -286,4 +287,40 @@ func TestASuppressedExploitFollowsTheSinksMinimumAndEvents(t *testing.T) {
 		s.hideExploit("api", "ours")
 		s.Expect(s.deliverAfter(day)).To(BeEmpty())
 	}
+}
+
+func TestAFixNamesTheImageThatBroughtIt(t *testing.T) {
+	s := newChannel(t, []string{backlog, "CVE-1 HIGH", "CVE-2 HIGH"})
+	release := func(name, image string, entries ...string) {
+		s.release(name, entries...)
+		for i := range s.histories[name].Closed {
+			group := &s.histories[name].Closed[i]
+			group.FixedBy = cmp.Or(group.FixedBy, image)
+		}
+	}
+
+	release("api", "shop/api:1.1", backlog, "CVE-2 HIGH")
+	s.deliver()
+	release("api", "shop/api:1.2", backlog)
+	s.deliver()
+	s.Expect(s.textAfter(day)).To(HaveSuffix("Deployment/api (fixed by shop/api:1.1), Deployment/api (fixed by shop/api:1.2)"))
+
+	release("web", "shop/web:2.0", backlog)
+	s.Expect(s.textAfter(0)).To(match.Substrings("are fixed everywhere", "Deployment/web (fixed by shop/web:2.0)"))
+}
+
+func TestOnlyProgramsReceiveTheHashInASummary(t *testing.T) {
+	const summary = "1 HIGH exposed secret: token"
+
+	forChatAndPrograms(t, func(s *scanner) {
+		s.target.DigestInterval = day
+		s.finding("web").Spec.Summary = summary + " [evidence 0123456789abcdef]"
+		s.scan("web", "token HIGH check")
+		text := s.textAfter(0) + s.textAfter(day)
+
+		s.release("web")
+		text += s.textAfter(0)
+		s.Expect(strings.Count(text, summary)).To(BeNumerically(">=", 2))
+		s.Expect(strings.Contains(text, "evidence")).To(Equal(s.target.Sink.Type != candorv1alpha1.SinkSlack), text)
+	}, aboutSecrets)
 }

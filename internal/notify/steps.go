@@ -58,18 +58,47 @@ func (c chatPlanner) ratedID(f *candorv1alpha1.Finding, id string, rated urgency
 }
 
 // AddAdvice adds the advice of the ImageUpdates without a proposal to the messages that have news about their Findings. Such an image gets
-// no message of its own, and no message waits for its advice.
+// no message of its own, and no message waits for its advice. A message about a deadline also gets the pull requests that would meet it.
 func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []*candorv1alpha1.Finding) {
 	if !slices.ContainsFunc(messages, func(m Message) bool { return len(m.News) > 0 }) {
 		return
 	}
 	index, advice := nextstep.NewIndex(updates, time.Time{}), map[types.UID]nextstep.Sentences{}
+	ready := map[types.UID]*nextstep.Update{}
 	for _, f := range list {
-		advice[f.UID] = index.For(f).AdviceFor(f)
+		u := index.For(f)
+		advice[f.UID] = u.AdviceFor(f)
+		if u != nil && u.State == nextstep.Ready {
+			ready[f.UID] = u
+		}
 	}
+
 	for i := range messages {
 		messages[i].Advice = advice
+		messages[i].ReadySteps = findReadySteps(messages[i].News, ready)
 	}
+}
+
+// findReadySteps returns those of the ready pull requests that remove an ID whose deadline is news. Both maps are by the Finding's UID.
+func findReadySteps(lines []sinkformat.NewsLine, ready map[types.UID]*nextstep.Update) map[types.UID]*nextstep.Step {
+	steps := map[types.UID]*nextstep.Step{}
+	for _, line := range lines {
+		if !line.Change.IsAboutDeadline() {
+			continue
+		}
+
+		for _, w := range line.Workloads {
+			u := ready[w.UID]
+			isRemoved := func(id sinkformat.NewsID) bool {
+				kind, _ := u.KindFor(id.ID, id.Entry)
+				return kind == nextstep.TakeStep
+			}
+			if u != nil && slices.ContainsFunc(line.IDs, isRemoved) {
+				steps[w.UID] = &u.Step
+			}
+		}
+	}
+	return steps
 }
 
 // firstUpdateOf returns the ImageUpdate of the first step, or nil.

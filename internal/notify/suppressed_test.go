@@ -55,7 +55,7 @@ func TestEveryFormatAnnouncesASuppression(t *testing.T) {
 		`"kind":"FindingSuppressed"`, `"severity":"CRITICAL"`, `"suppressed":{"ids":["CVE-2026-1"],"total":1,"suppressions":[{"name":"zlib",` +
 			`"reason":"Not loaded <!channel>","category":"AcceptedRisk","expirationTime":"2026-04-01T12:00:00Z"}]}`,
 	}
-	const title = "1 Finding (CRITICAL) suppressed in the cluster"
+	const title = "CVE-2026-1 (CRITICAL) suppressed in the cluster"
 	for format, want := range map[sinkserver.Format][]string{
 		sinkserver.Slack: append([]string{title}, chat...), sinkserver.Teams: append([]string{title}, chat...),
 		sinkserver.Alertmanager: append([]string{"CandorSuppressed", "1 suppressed in the cluster"}, chat...),

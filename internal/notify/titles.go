@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/fleet"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // titleOf describes an entry that is no vulnerability. It never quotes the entry's message, which can contain a secret.
@@ -35,7 +36,7 @@ func chatSummaryOf(f *candorv1alpha1.Finding) string {
 	if provider.ClassOf(f.Spec.Source.Provider) == findings.ClassConfigurationError {
 		return fleet.Cause(f.Spec.Summary)
 	}
-	return findings.Clean(f.Spec.Summary, maxSummary)
+	return findings.Clean(sinkformat.WithoutEvidenceHash(f.Spec.Summary), maxSummary)
 }
 
 // withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash.

@@ -151,6 +151,14 @@ type itemChange struct {
 	change sinkformat.NewsChange
 }
 
+// fixedBy returns the image that brought the fix, if the change is a fix.
+func (c itemChange) fixedBy() string {
+	if c.change != sinkformat.NewsFixed && c.change != sinkformat.NewsFixedInSome {
+		return ""
+	}
+	return c.item.FixedBy
+}
+
 // changesIn returns each ID of a complete Finding for whose group changeOf returns a change.
 func changesIn(f *candorv1alpha1.Finding, changeOf func(history.Item) sinkformat.NewsChange) []itemChange {
 	var changes []itemChange

@@ -6,6 +6,10 @@ package sinkformat
 import (
 	"fmt"
 	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // maxAdvisedImages is the maximum number of images for which one message has advice.
@@ -18,7 +22,7 @@ func (m Message) describeNextStep(maxItems int) []section {
 		_, lines = splitBacklog(lines, change)
 	}
 	lines = lines[:min(len(lines), maxItems, maxNewsLines)]
-	advice := m.describeAdvice(lines)
+	advice := slices.Concat(m.describeReadySteps(maxItems), m.describeAdvice(lines))
 	sections := slices.Concat(m.describeSecretSteps(maxItems), advice)
 	i := slices.IndexFunc(lines, NewsLine.needsStep)
 	if i < 0 {
@@ -38,7 +42,7 @@ func (l NewsLine) needsStep() bool {
 
 // describeCommand returns a sentence such as "To see how to remove CVE-2026-1234, run kubectl candor fix web -n team-a".
 func (l NewsLine) describeCommand() line {
-	w := l.Workloads[max(slices.IndexFunc(l.Workloads, func(w *Workload) bool { return !w.IsDeleted }), 0)]
+	w := l.IDs[0].example
 	before, after, command := "To see how to remove ", ", run ", "candor fix"
 	switch {
 	case w.IsDeleted:
@@ -70,15 +74,44 @@ func (m Message) describeAdvice(lines []NewsLine) []section {
 		for _, w := range l.Workloads[:min(len(l.Workloads), maxNewsWorkloads)] {
 			image, advice := w.ImageName(), m.Advice[w.UID]
 			key := [2]string{image, advice.String()}
-			if len(advice) == 0 || isDescribed[key] {
+			if len(advice) == 0 || isDescribed[key] || m.ReadySteps[w.UID] != nil {
 				continue
 			}
 			isDescribed[key] = true
 
-			step := describeSentences(advice)
-			step[0] = slices.Insert(step[0], 0, plain("Next step for "), code(image, maxNewsName), plain(": "))
-			sections = append(sections, step)
+			sections = append(sections, describeStepFor(image, advice))
 		}
 	}
 	return sections[:min(len(sections), maxAdvisedImages)]
+}
+
+// describeReadySteps returns one section for each of the most urgent pull requests that would meet a deadline, and counts the rest.
+func (m Message) describeReadySteps(maxItems int) []section {
+	var sections []section
+	linked := sets.New[string]()
+	for _, l := range m.News {
+		for _, w := range l.Workloads {
+			step := m.ReadySteps[w.UID]
+			if step == nil || linked.Has(step.PullRequest) {
+				continue
+			}
+			linked.Insert(step.PullRequest)
+
+			sentences, _ := step.Sentences(m.Time).Fit(0)
+			sections = append(sections, describeStepFor(w.ImageName(), sentences))
+		}
+	}
+
+	listed := min(len(sections), maxItems, maxBacklogImages)
+	if more := len(sections) - listed; more > 0 {
+		count := plain("%d more %s ready to merge: ", more, choose(more, "pull request is", "pull requests are"))
+		return append(sections[:listed], section{{count, code("kubectl candor updates "+m.namespaceFlag(), maxChatName)}})
+	}
+	return sections
+}
+
+func describeStepFor(image string, sentences nextstep.Sentences) section {
+	step := describeSentences(sentences)
+	step[0] = slices.Insert(step[0], 0, plain("Next step for "), code(image, maxNewsName), plain(": "))
+	return step
 }

@@ -291,6 +291,9 @@ func (w *Workload) describeDetails(isAffected bool) line {
 	if image := w.ImageName(); isAffected && image != "" {
 		add(plain("image "), code(image, maxNewsName))
 	}
+	if w.FixedBy != "" {
+		add(plain("fixed by "), code(cleanText(w.FixedBy), maxChatName))
+	}
 	switch {
 	case isAffected && w.IsDeleted:
 		add(plain("since deleted"))

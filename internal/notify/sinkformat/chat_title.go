@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/urgency"
@@ -291,7 +293,7 @@ func idTopic(change NewsChange, ids []NewsID) topic {
 func scansTopic(change NewsChange, workloads int) topic {
 	state := " now scanned"
 	switch {
-	case change == NewsOverdue, change == NewsDueSoon:
+	case change.IsAboutDeadline():
 		state = " not scanned and " + newsWording[change].title
 	case change.IsAboutOpenIDs():
 		state = " not scanned"
@@ -364,11 +366,11 @@ func describeEntryIDs(ids []NewsID) string {
 }
 
 func eventTopics(events []Event, about string) []topic {
-	var topics []topic
+	topics := suppressedEntryTopics(events, about)
 	for _, named := range eventNames {
 		var r risk
 		for _, e := range events {
-			if e.chatType() == named.event {
+			if e.chatType() == named.event && !e.suppressesEntries() {
 				r.add(findings.RankOf(string(e.Severity)), len(e.Exploited) > 0)
 			}
 		}
@@ -382,6 +384,31 @@ func eventTopics(events []Event, about string) []topic {
 		}
 	}
 	return topics
+}
+
+// suppressesEntries reports whether e is about a Suppression of single entries, which need not hide the Finding.
+func (e Event) suppressesEntries() bool { return e.Suppressed != nil && !e.Suppressed.WholeFinding }
+
+// suppressedEntryTopics returns a topic such as "CVE-2026-1234 (HIGH) suppressed" or "Entries of 2 Findings (HIGH) suppressed", or none.
+func suppressedEntryTopics(events []Event, about string) []topic {
+	var r risk
+	ids := sets.New[string]()
+	for _, e := range events {
+		if e.suppressesEntries() {
+			r.add(findings.RankOf(string(e.Severity)), len(e.Suppressed.Exploited) > 0)
+			ids.Insert(e.Suppressed.IDs...)
+		}
+	}
+	if r.total == 0 {
+		return nil
+	}
+
+	subject := "Entries of " + findings.FormatCount(r.total, "Finding") + about
+	if id := sets.List(ids); len(id) == 1 && simpleID.MatchString(id[0]) && about == "" {
+		subject = id[0]
+		r = risk{total: 1, exploited: min(r.exploited, 1), highest: r.highest, atHighest: 1}
+	}
+	return []topic{{text: subject + r.describe(true) + " suppressed", risk: r}}
 }
 
 // describeProposals returns a text such as "2 image updates (1 trade-off) proposed for CRITICAL vulnerabilities". It counts no

@@ -28,7 +28,7 @@ func lineWith(change NewsChange, entries ...urgency.Entry) NewsLine {
 	l := NewsLine{Change: change, Workloads: []*Workload{{Resource: Resource{Kind: "Deployment", Name: "web"}}}}
 	for i, e := range entries {
 		id := fmt.Sprint("CVE-", i+1)
-		l.IDs = append(l.IDs, NewsID{ID: id, Key: id, Entry: e})
+		l.AddID(NewsID{ID: id, Key: id, Entry: e}, l.Workloads)
 	}
 	return l
 }
@@ -159,7 +159,25 @@ func TestNewsEndsWithTheStepForItsMostUrgentProblem(t *testing.T) {
 		"Deployment/web": lineWith(NewsFixed, high),
 	} {
 		l.Workloads[0].Finding.Namespace, l.Workloads[0].Finding.Name = "team-a", "web-1"
+		id := l.IDs[0]
+		l.IDs = nil
+		l.AddID(id, l.Workloads)
+
 		m := Message{Kind: KindEntries, News: []NewsLine{l}}
 		NewWithT(t).Expect(m.describe(maxChatItems).text()).To(HaveSuffix("\n" + want))
+	}
+}
+
+func TestOnlyAWhollySuppressedFindingIsTitledAsSuppressed(t *testing.T) {
+	suppressed := func(isWhole bool, ids ...string) Event {
+		return Event{Type: "Suppressed", Severity: "HIGH", Suppressed: &SuppressedEntries{IDs: ids, Total: len(ids), WholeFinding: isWhole}}
+	}
+
+	for want, events := range map[string][]Event{
+		"1 Finding (HIGH) suppressed":            {suppressed(true, "CVE-1")},
+		"CVE-1 (HIGH) suppressed":                {suppressed(false, "CVE-1"), suppressed(false, "CVE-1")},
+		"Entries of 1 Finding (HIGH) suppressed": {suppressed(false, "CVE-1", "CVE-2")},
+	} {
+		NewWithT(t).Expect(Message{Kind: KindEvents, Events: events}.title()).To(Equal(want + " in the cluster"))
 	}
 }

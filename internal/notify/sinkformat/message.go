@@ -74,6 +74,8 @@ type Message struct {
 	IsShortened bool
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
 	Advice map[types.UID]nextstep.Sentences
+	// ReadySteps has the pull requests that are ready to merge, and that remove an ID whose deadline is in News, by the Finding's UID.
+	ReadySteps map[types.UID]*nextstep.Step
 }
 
 // IsEmpty reports whether m has no content. Empty messages do not need to be sent.

@@ -68,6 +68,9 @@ func (c NewsChange) IsOnlyDaily() bool {
 	return c == NewsReached || c == NewsFixedInSome || c.IsAboutWorkloads()
 }
 
+// IsAboutDeadline reports whether IDs have become due soon or overdue.
+func (c NewsChange) IsAboutDeadline() bool { return c == NewsOverdue || c == NewsDueSoon }
+
 func (c NewsChange) isAboutExploit() bool { return c == NewsExploited || c == NewsHiddenExploit }
 
 // NewsLine is one change to a check, or to vulnerabilities of one package. Unless it is about workloads, its IDs have the same severity.
@@ -95,13 +98,26 @@ func (l NewsLine) isRoutine() bool {
 
 // AddID adds an ID that some of the line's workloads have.
 func (l *NewsLine) AddID(id NewsID, workloads []*Workload) {
-	if l.Change == NewsOverdue || l.Change == NewsDueSoon {
+	id.example = *slices.MinFunc(workloads, compareExamples)
+	if l.Change.IsAboutDeadline() {
 		id.images = sets.New[string]()
 		for _, w := range workloads {
 			id.images.Insert(w.ImageName())
 		}
 	}
 	l.IDs = append(l.IDs, id)
+}
+
+// compareExamples prefers a workload that still exists.
+func compareExamples(a, b *Workload) int {
+	switch {
+	case a.IsDeleted == b.IsDeleted:
+		return CompareWorkloads(a, b)
+	case a.IsDeleted:
+		return 1
+	default:
+		return -1
+	}
 }
 
 // NewsID is a vulnerability or a failed check in a NewsLine.
@@ -121,6 +137,8 @@ type NewsID struct {
 	fixedVersions []string
 	// images is set only in a line about a deadline.
 	images sets.Set[string]
+	// example is a workload that has the ID. Others in the same line may have only the line's other IDs.
+	example Workload
 }
 
 // AddEntry adds the details of one affected package.
@@ -159,6 +177,8 @@ type Workload struct {
 	// IsReassigned is true if the workload is new to the sink only because its owner has changed from PreviousOwner, which can be empty.
 	IsReassigned, IsDeleted bool
 	PreviousOwner           string
+	// FixedBy is the image that brought the fix that a line reports. It can be empty.
+	FixedBy string
 }
 
 // SortNews puts the most urgent line first, and the most urgent ID first in each line.
@@ -188,5 +208,5 @@ func CompareIDs(a, b NewsID) int { return cmp.Or(a.Compare(b.Entry), cmp.Compare
 func CompareWorkloads(a, b *Workload) int {
 	x, y := a.Resource, b.Resource
 	return cmp.Or(cmp.Compare(x.Namespace, y.Namespace), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Name, y.Name),
-		cmp.Compare(x.Container, y.Container), cmp.Compare(a.UID, b.UID))
+		cmp.Compare(x.Container, y.Container), cmp.Compare(a.UID, b.UID), cmp.Compare(a.FixedBy, b.FixedBy))
 }
