@@ -81,11 +81,10 @@ func TestEachRefusedRecipientKeepsItsCauseAcrossARestart(t *testing.T) {
 	n.Expect(n.notifyingCondition()).To(And(match.Substrings("454 4.7.1", "mynetworks", "550 5.1.1", "email.to"), golden.Message(t)))
 }
 
-// useLLM gives the next digest a change that has no message of its own.
-func (n *notificationTest) useLLM() {
-	p := n.policy()
-	p.Status.Budget = &candorv1alpha1.BudgetStatus{Calls: 1}
-	n.Expect(n.Client.Status().Update(n.Context(), p)).To(Succeed())
+// addStaleFinding gives the next digest a change that has no message of its own.
+func (n *notificationTest) addStaleFinding() {
+	n.createFinding("stale")
+	n.updateFinding("stale", setOutcome(candorv1alpha1.OutcomeStale))
 }
 
 func TestARefusalAfterTheContentLosesNoDigest(t *testing.T) {
@@ -93,7 +92,7 @@ func TestARefusalAfterTheContentLosesNoDigest(t *testing.T) {
 		relay := smtpserver.Start(t)
 		n := newEmailTest(t, relay.URL)
 		n.reconcileAfter(0)
-		n.useLLM()
+		n.addStaleFinding()
 		lastDigest := n.policy().Status.Sinks[0].LastDigestTime
 		relay.Reply(".", reply)
 		wait := 24 * time.Hour
@@ -127,7 +126,7 @@ func TestARejectedDigestIsDroppedOnceTheServerAcceptsAnotherMail(t *testing.T) {
 	relay := smtpserver.Start(t)
 	n := newEmailTest(t, relay.URL)
 	n.reconcileAfter(0)
-	n.useLLM()
+	n.addStaleFinding()
 	relay.RejectSubject("open Finding")
 	n.reconcileAfter(24 * time.Hour)
 	connections := relay.CountConnections()
@@ -143,7 +142,7 @@ func TestAChangeOfThePolicyEndsAFailureThatIsNotRetried(t *testing.T) {
 	relay := smtpserver.Start(t)
 	n := newEmailTest(t, relay.URL)
 	n.reconcileAfter(0)
-	n.useLLM()
+	n.addStaleFinding()
 	relay.RejectSubject("Digest")
 	n.createFinding("new")
 	n.reconcileAfter(24 * time.Hour)
