@@ -126,7 +126,7 @@ func (s *Snapshot) NewReports(ctx context.Context, fill func(*triage.Search) []s
 	r.Gaps = NewGaps(TopicReports, fill(r.Planner.Search)...)
 	r.Owners = r.Planner.Search.Owners(s.Findings, s.Ownership)
 	var err error
-	r.Basis, err = r.Planner.Search.Basis(ctx, triage.Scope{
+	r.Basis, err = r.Planner.Search.Basis(ctx, triage.BasisInput{
 		Findings: s.Findings, LacksFindings: s.Selector != "" || s.Lacks.Has(Findings),
 		Policies: s.Policies, LacksPolicies: s.Lacks.HasAny(Policies, ClusterPolicies),
 		IsManagerStopped: s.IsManagerStopped, Now: s.Time, Ownership: s.Ownership,

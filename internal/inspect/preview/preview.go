@@ -108,7 +108,7 @@ func Read(ctx context.Context, in Input) (*Preview, error) {
 		return nil, err
 	}
 
-	basis, err := search.Basis(ctx, triage.Scope{Findings: snapshot.Findings, Policies: policies, Now: in.Now})
+	basis, err := search.Basis(ctx, triage.BasisInput{Findings: snapshot.Findings, Policies: policies, Now: in.Now})
 	if err != nil {
 		return nil, err
 	}

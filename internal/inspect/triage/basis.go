@@ -58,8 +58,8 @@ type Basis struct {
 	Stale []*candorv1alpha1.Finding
 }
 
-// Scope holds the resources that a Basis depends on, apart from workloads and reports.
-type Scope struct {
+// BasisInput holds the resources that a Basis depends on, apart from workloads and reports.
+type BasisInput struct {
 	Findings []candorv1alpha1.Finding
 	Policies policy.Set
 	// LacksPolicies is true if the user cannot list the policies of both kinds.
@@ -71,8 +71,8 @@ type Scope struct {
 	Ownership        Ownership
 }
 
-// Basis returns the basis of all answers from s and the Scope.
-func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
+// Basis returns the basis of all answers from s and the BasisInput.
+func (s *Search) Basis(ctx context.Context, in BasisInput) (Basis, error) {
 	var b Basis
 	containers, err := s.inventory.checkCoverage(ctx, in.Findings, s.Scanners, in.Now)
 	if err != nil {

@@ -21,7 +21,7 @@ func containerIn(namespace string, cause coverage.Cause) ContainerCoverage {
 	return ContainerCoverage{Container: coverage.Container{Namespace: namespace, Kind: "Deployment", Name: "web", Container: "app", Cause: cause}}
 }
 
-func basisOf(t *testing.T, s *Search, in Scope, resources ...any) Basis {
+func basisOf(t *testing.T, s *Search, in BasisInput, resources ...any) Basis {
 	t.Helper()
 	in.Findings = fill(s, resources)
 	in.Now = scanTime
@@ -47,7 +47,7 @@ func TestABasisIsCompleteOnlyIfAllContainersAreKnownAndScanned(t *testing.T) {
 		s := NewSearch()
 		s.UnknownCoverage = test.unknown
 		s.PartialCoverage = test.partial
-		basis := basisOf(t, s, Scope{}, test.resources...)
+		basis := basisOf(t, s, BasisInput{}, test.resources...)
 		g.Expect(basis.String()).To(Equal(test.want), name)
 		g.Expect(basis.IsComplete()).To(Equal(test.isComplete), name)
 		g.Expect(json.Marshal(basis)).To(ContainSubstring(`"known":%t`, test.unknown+test.partial == ""), name)
@@ -66,7 +66,7 @@ func TestFindingsStandInForTheReportsThatOnlyTheManagerReads(t *testing.T) {
 		"a gap without entries":  {webFinding(fromProvider("coverage")), CauseUnknown, "not read"},
 		"a gap without evidence": {webFinding(fromProvider("coverage"), withoutEvidence), CauseUnknown, "not read"},
 	} {
-		basis := basisOf(t, NewSearch(), Scope{Policies: policyFor("rhacs")}, *test.finding,
+		basis := basisOf(t, NewSearch(), BasisInput{Policies: policyFor("rhacs")}, *test.finding,
 			newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"))
 		NewWithT(t).Expect(basis.Containers).To(ConsistOf(And(HaveField("Cause", test.cause), HaveField("Remedy", MatchRegexp(test.remedy)))), name)
 	}
@@ -140,15 +140,15 @@ func TestTheManagerIsStoppedOnceItsLeaseIsReleasedOrExpired(t *testing.T) {
 }
 
 func TestOnlyWorkThatIsOverdueSuggestsAStoppedManager(t *testing.T) {
-	policyOfAge := func(age time.Duration) Scope {
+	policyOfAge := func(age time.Duration) BasisInput {
 		policies := policyFor("trivy")
 		policies.Namespaced[0].CreationTimestamp = metav1.NewTime(scanTime.Add(-age))
-		return Scope{Policies: policies}
+		return BasisInput{Policies: policies}
 	}
 	selectsLow := withSpec("selection: min=LOW")
 	recorded := scanned(-40, high("A"))
 	for name, test := range map[string]struct {
-		in      Scope
+		in      BasisInput
 		finding any
 		want    string
 	}{
@@ -159,9 +159,9 @@ func TestOnlyWorkThatIsOverdueSuggestsAStoppedManager(t *testing.T) {
 		"a history at its limit":      {finding: *webFinding(recorded, selectsLow, withOmittedIDs)},
 		"a Finding that has ended":    {finding: *webFinding(recorded, selectsLow, markResolved)},
 		"no history":                  {finding: *webFinding(selectsLow)},
-		"an unknown selection":        {in: Scope{LacksPolicies: true}},
-		"another Finding's selection": {in: Scope{LacksPolicies: true}, finding: newFinding("db", "LOW", selectsLow), want: "no open Finding"},
-		"unread Findings":             {in: Scope{LacksPolicies: true, LacksFindings: true}, finding: newFinding("db", "LOW", selectsLow)},
+		"an unknown selection":        {in: BasisInput{LacksPolicies: true}},
+		"another Finding's selection": {in: BasisInput{LacksPolicies: true}, finding: newFinding("db", "LOW", selectsLow), want: "no open Finding"},
+		"unread Findings":             {in: BasisInput{LacksPolicies: true, LacksFindings: true}, finding: newFinding("db", "LOW", selectsLow)},
 	} {
 		resources := append(scannedWorkload("web", debEntry("B", "LOW", "xz", "1.1")), newPod("web-1-a", "ReplicaSet/web-1", "a"), test.finding)
 		NewWithT(t).Expect(basisOf(t, NewSearch(), test.in, resources...).Stalled).To(mention(test.want), name)

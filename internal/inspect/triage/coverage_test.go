@@ -98,19 +98,19 @@ func TestTheBasisNamesWhatAnAnswerLacks(t *testing.T) {
 	}
 	const half = "1 of 2 containers are scanned."
 	for name, test := range map[string]struct {
-		scope            Scope
+		scope            BasisInput
 		summary, warning string
 	}{
-		"a running manager":                       {Scope{Policies: selecting("trivy"), Findings: tracked, IsManagerStopped: isStopped(time.Minute)}, half, ""},
-		"an expired Lease":                        {Scope{Policies: selecting("trivy"), IsManagerStopped: isStopped(time.Hour)}, half, ManagerStopped},
-		"an unrecorded ID":                        {Scope{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
-		"no policy":                               {Scope{}, half, "No policy selects namespace team-a"},
-		"unreadable policies":                     {Scope{LacksPolicies: true}, half, "has no open Finding"},
-		"a report without a Finding":              {Scope{Policies: selecting("trivy")}, half, "has no open Finding"},
-		"a Finding that a selector may omit":      {Scope{Policies: selecting("trivy"), LacksFindings: true}, half, ""},
-		"a readable policy among unreadable ones": {Scope{Policies: selecting("trivy"), Findings: tracked, LacksPolicies: true}, half, ""},
-		"a policy without a scanner":              {Scope{Policies: selecting(coverage.Provider)}, half, "No policy selects namespace team-a"},
-		"unreadable reports":                      {Scope{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
+		"a running manager":                       {BasisInput{Policies: selecting("trivy"), Findings: tracked, IsManagerStopped: isStopped(time.Minute)}, half, ""},
+		"an expired Lease":                        {BasisInput{Policies: selecting("trivy"), IsManagerStopped: isStopped(time.Hour)}, half, ManagerStopped},
+		"an unrecorded ID":                        {BasisInput{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
+		"no policy":                               {BasisInput{}, half, "No policy selects namespace team-a"},
+		"unreadable policies":                     {BasisInput{LacksPolicies: true}, half, "has no open Finding"},
+		"a report without a Finding":              {BasisInput{Policies: selecting("trivy")}, half, "has no open Finding"},
+		"a Finding that a selector may omit":      {BasisInput{Policies: selecting("trivy"), LacksFindings: true}, half, ""},
+		"a readable policy among unreadable ones": {BasisInput{Policies: selecting("trivy"), Findings: tracked, LacksPolicies: true}, half, ""},
+		"a policy without a scanner":              {BasisInput{Policies: selecting(coverage.Provider)}, half, "No policy selects namespace team-a"},
+		"unreadable reports":                      {BasisInput{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, s := NewWithT(t), NewSearch()

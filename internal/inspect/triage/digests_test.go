@@ -19,7 +19,7 @@ import (
 func readBasis(t *testing.T, resources ...any) Basis {
 	t.Helper()
 	s := NewSearch()
-	basis, err := s.Basis(t.Context(), Scope{Findings: fill(s, resources), Now: scanTime})
+	basis, err := s.Basis(t.Context(), BasisInput{Findings: fill(s, resources), Now: scanTime})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return basis
 }

@@ -29,8 +29,8 @@ type key struct {
 	reader.Ref
 }
 
-// scope identifies one provider's reports in a namespace.
-type scope struct{ provider, namespace string }
+// providerNamespace identifies one provider's reports in a namespace.
+type providerNamespace struct{ provider, namespace string }
 
 // imageKey identifies one provider's reports about an image.
 type imageKey struct{ provider, digest string }
@@ -50,7 +50,7 @@ type inventory struct {
 	templateImages map[key][]string
 	// labels holds the labels of the objects and pods that can be workloads.
 	labels  map[key]labels.Set
-	reports map[scope]map[reader.Ref][]findings.Report
+	reports map[providerNamespace]map[reader.Ref][]findings.Report
 	// images holds the subjects whose reports name each image.
 	images map[imageKey][]key
 	// listedIn has an element for each kind that could not be listed in all namespaces.
@@ -73,7 +73,7 @@ type inventory struct {
 func newInventory() *inventory {
 	return &inventory{
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
-		reports: map[scope]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
+		reports: map[providerNamespace]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 		templateImages: map[key][]string{}, types: SearchedReportTypes(),
 	}
@@ -85,7 +85,7 @@ func (c *inventory) isUnlisted(namespace, kind string) bool {
 }
 
 func (c *inventory) addReport(provider string, report findings.Report) {
-	in, subject := scope{provider, report.Subject.Namespace}, reader.Ref{Kind: report.Subject.Kind, Name: report.Subject.Name}
+	in, subject := providerNamespace{provider, report.Subject.Namespace}, reader.Ref{Kind: report.Subject.Kind, Name: report.Subject.Name}
 	if c.reports[in] == nil {
 		c.reports[in] = map[reader.Ref][]findings.Report{}
 	}
@@ -224,7 +224,9 @@ func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding
 		return skipped
 	}
 	for resource := range c.containers {
-		hasReports := func(t findings.ReportType) bool { return len(c.reports[scope{t.Provider, resource.namespace}]) > 0 }
+		hasReports := func(t findings.ReportType) bool {
+			return len(c.reports[providerNamespace{t.Provider, resource.namespace}]) > 0
+		}
 		if coverage.IsPlatformNamespace(resource.namespace) && !slices.ContainsFunc(scanners, hasReports) {
 			skipped.Insert(resource.namespace)
 		}
@@ -289,14 +291,14 @@ func (c *inventory) TemplateImage(_ context.Context, id findings.Identity, _ rea
 func (c *inventory) Reports(
 	_ context.Context, reportType findings.ReportType, namespace string, resource reader.Ref,
 ) ([]findings.Report, error) {
-	return c.reports[scope{reportType.Provider, namespace}][resource], nil
+	return c.reports[providerNamespace{reportType.Provider, namespace}][resource], nil
 }
 
 // ImageReports implements coverage.Cluster.
 func (c *inventory) ImageReports(reportType findings.ReportType, digest string) []findings.Report {
 	var reports []findings.Report
 	for _, subject := range c.images[imageKey{reportType.Provider, digest}] {
-		for _, report := range c.reports[scope{reportType.Provider, subject.namespace}][subject.Ref] {
+		for _, report := range c.reports[providerNamespace{reportType.Provider, subject.namespace}][subject.Ref] {
 			if report.Artifact.Digest == digest {
 				reports = append(reports, report)
 			}
@@ -308,7 +310,7 @@ func (c *inventory) ImageReports(reportType findings.ReportType, digest string) 
 // ReportedPods implements reader.Cluster.
 func (c *inventory) ReportedPods(_ context.Context, reportType findings.ReportType, namespace string, _ iter.Seq[reader.Ref]) ([]string, error) {
 	var names []string
-	for subject := range c.reports[scope{reportType.Provider, namespace}] {
+	for subject := range c.reports[providerNamespace{reportType.Provider, namespace}] {
 		if subject.Kind == reader.PodKind {
 			names = append(names, subject.Name)
 		}

@@ -221,7 +221,7 @@ func (q Query) Keep() func([]findings.Entry) []findings.Entry {
 	}
 	return func(entries []findings.Entry) []findings.Entry {
 		kept := q.filter(entries)
-		if i := slices.IndexFunc(entries, isBundle); i >= 0 && len(kept) == 0 { // it shows that the absence proves nothing
+		if i := slices.IndexFunc(entries, isVendorAdvisory); i >= 0 && len(kept) == 0 { // it shows that the absence proves nothing
 			kept = append(kept, entries[i])
 		}
 		return kept

@@ -17,7 +17,7 @@ import (
 type Scanners struct {
 	policies policy.Set
 	// recorded holds spec.selection of a current Finding, which stands in for the policies that the user cannot read.
-	recorded map[scope]string
+	recorded map[providerNamespace]string
 	used     []string
 	// hasFetchFailed is true if the user has configured a scanner's API, but it was not read.
 	hasFetchFailed bool
@@ -25,7 +25,7 @@ type Scanners struct {
 
 // NewScanners returns the scanners that the policies or the current Findings name.
 func NewScanners(policies policy.Set, list []candorv1alpha1.Finding) Scanners {
-	s := Scanners{policies: policies, recorded: map[scope]string{}}
+	s := Scanners{policies: policies, recorded: map[providerNamespace]string{}}
 	for _, p := range policies.All() {
 		for _, name := range p.Spec.Providers {
 			s.used = AddName(s.used, name)
@@ -33,7 +33,7 @@ func NewScanners(policies policy.Set, list []candorv1alpha1.Finding) Scanners {
 	}
 	for i := range list {
 		if f := &list[i]; verify.IsOpen(outcomeOf(f)) || isStale(f) {
-			s.recorded[scope{f.Spec.Source.Provider, f.Namespace}] = f.Spec.Selection
+			s.recorded[providerNamespace{f.Spec.Source.Provider, f.Namespace}] = f.Spec.Selection
 			s.used = AddName(s.used, f.Spec.Source.Provider)
 		}
 	}
@@ -54,7 +54,7 @@ func (s Scanners) UsesOnlyOthers(name string) bool { return len(s.used) > 0 && !
 func (s Scanners) filtersIn(namespace string) map[string]*policy.Filter {
 	filters, policies := map[string]*policy.Filter{}, s.policies.For(findings.Identity{Namespace: namespace})
 	for _, name := range s.used {
-		if selection, isRecorded := s.recorded[scope{name, namespace}]; isRecorded {
+		if selection, isRecorded := s.recorded[providerNamespace{name, namespace}]; isRecorded {
 			filters[name] = policy.ParseSelection(selection)
 		} else if filter, isSelected := policy.FilterFor(policies, name); isSelected {
 			filters[name] = &filter

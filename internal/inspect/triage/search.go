@@ -69,8 +69,8 @@ type Search struct {
 	Scanners Scanners
 
 	inventory *inventory
-	// targets is nil until Prepare has run.
-	targets *targets
+	// index is nil until Prepare has run.
+	index *searchIndex
 }
 
 // NewSearch returns an empty Search.
@@ -107,9 +107,9 @@ type run struct {
 	gaps map[findings.Identity]string
 	// inconclusive names the Findings that may hide a match.
 	inconclusive []string
-	// bundles holds target.bundle for each container that has one, and no match.
-	bundles  []string
-	searched int
+	// vendorAdvisories holds containerReports.vendorAdvisory for each container that has one, and no match.
+	vendorAdvisories []string
+	searched         int
 	// departed holds the result of findDeparted for each image.
 	departed map[imageKey][]history.Item
 }
@@ -118,36 +118,36 @@ type run struct {
 // accepts. Call Prepare first.
 func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Result {
 	r := &run{query: q, occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
-	for i := range s.targets.reported {
-		t := &s.targets.reported[i]
+	for i := range s.index.reported {
+		t := &s.index.reported[i]
 		if !includes(t.id.Namespace, t.workload) {
 			continue
 		}
 		before := len(r.occurrences)
 		for _, image := range t.images {
 			found := q.In(t.id, image.artifact).filter(image.entries)
-			r.add(t.id, image.name, withRecordedRanks(found, s.targets.byIdentity[t.id]), false)
+			r.add(t.id, image.name, withRecordedRanks(found, s.index.byIdentity[t.id]), false)
 		}
 		if len(r.occurrences) == before {
-			r.checkDropped(t, s.targets.dropped[t.id])
-			r.checkRescans(t, s.targets.former)
-			if t.bundle != "" {
-				r.bundles = append(r.bundles, t.bundle)
+			r.checkDropped(t, s.index.dropped[t.id])
+			r.checkRescans(t, s.index.previousImages)
+			if t.vendorAdvisory != "" {
+				r.vendorAdvisories = append(r.vendorAdvisories, t.vendorAdvisory)
 			}
 		}
 		if t.gap != "" {
 			r.gaps[t.id] = t.gap
 		}
 	}
-	for _, f := range s.targets.findings {
+	for _, f := range s.index.findings {
 		if includes(f.Namespace, f.Spec.Source.Kind+"/"+f.Spec.Source.Name) {
-			r.searchFinding(f, s.targets.withdrawn.Has(f), s.inventory.reads(f.Spec.Source.Provider))
+			r.searchFinding(f, s.index.withdrawn.Has(f), s.inventory.reads(f.Spec.Source.Provider))
 		}
 	}
 	for i, o := range r.occurrences {
-		r.occurrences[i].IsExploited = s.targets.exploited.Has(history.Key(o.ID))
+		r.occurrences[i].IsExploited = s.index.exploited.Has(history.Key(o.ID))
 	}
-	warnings := slices.Concat(r.describeUnread(s.targets.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
+	warnings := slices.Concat(r.describeUnread(s.index.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
 	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
 }
 

@@ -110,7 +110,7 @@ func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.
 }
 
 // checkDropped records a gap if a searched ID is among those that t's reports have lost without a fix.
-func (s *run) checkDropped(t *target, dropped []string) {
+func (s *run) checkDropped(t *containerReports, dropped []string) {
 	if i := slices.IndexFunc(dropped, s.query.matchesID); i >= 0 {
 		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.", dropped[i])
 	}

@@ -24,7 +24,7 @@ type unreadWorkload struct {
 	remedy string
 }
 
-// addUnread sets targets.unread. It must follow the choice of the Findings, which name the workloads if the user cannot list them.
+// addUnread sets searchIndex.unread. It must follow the choice of the Findings, which name the workloads if the user cannot list them.
 func (s *preparation) addUnread(expected sets.Set[findings.Identity]) {
 	ids := expected.UnsortedList()
 	for _, f := range s.findings {
@@ -64,16 +64,16 @@ func (s *run) describeUnread(unread []unreadWorkload, includes func(namespace, w
 	return []string{text + "." + unread[0].remedy}
 }
 
-// bundlePrefixes start the IDs of the distributions' advisories that scanners report in place of the CVEs in them.
-var bundlePrefixes = []string{"RHSA-", "RHBA-", "RHEA-", "SUSE-SU-", "openSUSE-SU-", "ALAS"}
+// vendorAdvisoryPrefixes start the IDs of the distributions' advisories that scanners report in place of the CVEs in them.
+var vendorAdvisoryPrefixes = []string{"RHSA-", "RHBA-", "RHEA-", "SUSE-SU-", "openSUSE-SU-", "ALAS"}
 
-func isBundle(e findings.Entry) bool {
-	return slices.ContainsFunc(bundlePrefixes, func(prefix string) bool { return strings.HasPrefix(e.ID, prefix) })
+func isVendorAdvisory(e findings.Entry) bool {
+	return slices.ContainsFunc(vendorAdvisoryPrefixes, func(prefix string) bool { return strings.HasPrefix(e.ID, prefix) })
 }
 
-func findBundle(images []reportedImage) string {
+func findVendorAdvisory(images []reportedImage) string {
 	for _, image := range images {
-		if i := slices.IndexFunc(image.entries, isBundle); i >= 0 {
+		if i := slices.IndexFunc(image.entries, isVendorAdvisory); i >= 0 {
 			return image.entries[i].ID
 		}
 	}
@@ -95,9 +95,9 @@ func (s *run) describeAliases() []string {
 				findings.AdvisoryURL(t.ids[i])+" names.")
 		}
 	}
-	if hasCVE && len(s.bundles) > 0 {
+	if hasCVE && len(s.vendorAdvisories) > 0 {
 		warnings = append(warnings, fmt.Sprintf("The reports of %s have advisories such as %s in place of CVE IDs. "+
-			"Also search for the package, or for the vendor's advisory.", findings.FormatCount(len(s.bundles), "container"), s.bundles[0]))
+			"Also search for the package, or for the vendor's advisory.", findings.FormatCount(len(s.vendorAdvisories), "container"), s.vendorAdvisories[0]))
 	}
 	return warnings
 }

@@ -86,7 +86,7 @@ func TestAFailedFetchIsNotBlamedOnMissingVariables(t *testing.T) {
 func TestTheReportsOfAnUnselectedScannerStillCoverTheirContainers(t *testing.T) {
 	s := NewSearch()
 	s.Scanners = NewScanners(policyFor("rhacs"), nil)
-	NewWithT(t).Expect(basisOf(t, s, Scope{}, newWorker(0)...).Containers).To(ConsistOf(HaveField("Cause", BeEmpty())))
+	NewWithT(t).Expect(basisOf(t, s, BasisInput{}, newWorker(0)...).Containers).To(ConsistOf(HaveField("Cause", BeEmpty())))
 }
 
 func TestAKindCanBeListedInSomeNamespaces(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 // The scanner rescans each workload on its own schedule. What it has found in an image since is true for all containers that run the image.
 
 // addLaterScans adds the newest report about each of t's images, if that is about another container. It contributes only further IDs.
-func (s *preparation) addLaterScans(t *target, reportType findings.ReportType) {
+func (s *preparation) addLaterScans(t *containerReports, reportType findings.ReportType) {
 	for _, own := range t.reports {
 		newest := s.findNewestScan(reportType, own.Artifact.Digest)
 		if !newest.Updated.After(own.Updated) || slices.EqualFunc(newest.Entries, own.Entries, haveSameID) {
@@ -49,24 +49,24 @@ func (s *preparation) findNewestScan(reportType findings.ReportType, digest stri
 	return s.newest[image]
 }
 
-// indexFormerImages maps each image to the Findings whose workloads have left it.
-func indexFormerImages(list []candorv1alpha1.Finding) map[imageKey][]*candorv1alpha1.Finding {
-	former := map[imageKey][]*candorv1alpha1.Finding{}
+// indexPreviousImages maps each image to the Findings whose workloads have left it.
+func indexPreviousImages(list []candorv1alpha1.Finding) map[imageKey][]*candorv1alpha1.Finding {
+	previousImages := map[imageKey][]*candorv1alpha1.Finding{}
 	for i := range list {
 		for _, digest := range history.FormerDigests(&list[i]) {
 			image := imageKey{list[i].Spec.Source.Provider, digest}
-			former[image] = append(former[image], &list[i])
+			previousImages[image] = append(previousImages[image], &list[i])
 		}
 	}
-	return former
+	return previousImages
 }
 
 // checkRescans records a gap if a searched ID has left another workload together with an image that t still runs.
-func (s *run) checkRescans(t *target, former map[imageKey][]*candorv1alpha1.Finding) {
+func (s *run) checkRescans(t *containerReports, previousImages map[imageKey][]*candorv1alpha1.Finding) {
 	for _, report := range t.reports {
 		image := imageKey{t.id.Provider, report.Artifact.Digest}
 		if _, isKnown := s.departed[image]; !isKnown {
-			s.departed[image] = s.query.findDeparted(former[image])
+			s.departed[image] = s.query.findDeparted(previousImages[image])
 		}
 		for _, item := range s.departed[image] {
 			if history.AwaitsRescan(report, item) {

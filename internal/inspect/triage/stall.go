@@ -42,7 +42,7 @@ func IsManagerStopped(leases []coordinationv1.Lease, now time.Time) bool {
 }
 
 // findStall returns the first sign that the manager is not running. Few users can read its Lease, so it also looks for undone work.
-func (s *Search) findStall(ctx context.Context, in Scope, containers []coverage.Container) ([]string, error) {
+func (s *Search) findStall(ctx context.Context, in BasisInput, containers []coverage.Container) ([]string, error) {
 	const advice = " Findings may be outdated. Check that the manager is running."
 	if in.IsManagerStopped {
 		return []string{ManagerStopped}, nil
@@ -90,15 +90,15 @@ func (s *Search) findUnrecordedID(ctx context.Context, f *candorv1alpha1.Finding
 }
 
 // findMissingFinding returns a warning about the first container that has a selected vulnerability and no Finding.
-func (s *Search) findMissingFinding(ctx context.Context, in Scope, containers []coverage.Container) ([]string, error) {
+func (s *Search) findMissingFinding(ctx context.Context, in BasisInput, containers []coverage.Container) ([]string, error) {
 	if in.LacksFindings {
 		return nil, nil
 	}
-	tracked, recorded := sets.New[findings.Identity](), map[scope]string{}
+	tracked, recorded := sets.New[findings.Identity](), map[providerNamespace]string{}
 	for i := range in.Findings {
 		if f := &in.Findings[i]; verify.IsOpen(outcomeOf(f)) {
 			tracked.Insert(findings.IdentityOf(f))
-			recorded[scope{f.Spec.Source.Provider, f.Namespace}] = f.Spec.Selection
+			recorded[providerNamespace{f.Spec.Source.Provider, f.Namespace}] = f.Spec.Selection
 		}
 	}
 	for _, reportType := range SearchedReportTypes() {
@@ -111,7 +111,7 @@ func (s *Search) findMissingFinding(ctx context.Context, in Scope, containers []
 			if err != nil {
 				return nil, err
 			}
-			filter, isSelected := in.chooseFilter(id, recorded[scope{id.Provider, id.Namespace}])
+			filter, isSelected := in.chooseFilter(id, recorded[providerNamespace{id.Provider, id.Namespace}])
 			if i := slices.IndexFunc(entries, filter.Matches); isSelected && i >= 0 {
 				return []string{fmt.Sprintf(
 					"%s/%s in namespace %s has no open Finding, although its report lists %s. "+
@@ -123,7 +123,7 @@ func (s *Search) findMissingFinding(ctx context.Context, in Scope, containers []
 }
 
 // chooseFilter returns the filter for an identity's reports. recorded is the selection of another Finding in its namespace, or empty.
-func (in Scope) chooseFilter(id findings.Identity, recorded string) (filter policy.Filter, isSelected bool) {
+func (in BasisInput) chooseFilter(id findings.Identity, recorded string) (filter policy.Filter, isSelected bool) {
 	filter, isSelected = policy.FilterFor(in.Policies.For(id), id.Provider)
 	if isSelected || !in.LacksPolicies {
 		return filter, isSelected

@@ -21,10 +21,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// targets holds what every search looks at. It does not depend on the query.
-type targets struct {
+// searchIndex holds what every search looks at. It does not depend on the query.
+type searchIndex struct {
 	// reported is sorted like the occurrences.
-	reported []target
+	reported []containerReports
 	// byIdentity holds the open and the stale Findings.
 	byIdentity map[findings.Identity]*candorv1alpha1.Finding
 	// findings holds the Findings that may have entries which the reports lack.
@@ -33,16 +33,16 @@ type targets struct {
 	withdrawn sets.Set[*candorv1alpha1.Finding]
 	// dropped is the result of indexDroppedIDs.
 	dropped map[findings.Identity][]string
-	// former is the result of indexFormerImages.
-	former map[imageKey][]*candorv1alpha1.Finding
+	// previousImages is the result of indexPreviousImages.
+	previousImages map[imageKey][]*candorv1alpha1.Finding
 	// unread holds the workloads whose scanner's reports were not read.
 	unread []unreadWorkload
 	// exploited holds the IDs that any Finding knows to be exploited.
 	exploited sets.Set[string]
 }
 
-// target is a container that has a report or should have one.
-type target struct {
+// containerReports is a container that has a report or should have one.
+type containerReports struct {
 	id findings.Identity
 	// workload is KIND/NAME.
 	workload string
@@ -51,8 +51,8 @@ type target struct {
 	images  []reportedImage
 	// gap is the reason why the images may lack entries.
 	gap string
-	// bundle is the ID of one of the images' advisories that stand for unnamed CVEs, or empty.
-	bundle string
+	// vendorAdvisory is the ID of one of the images' advisories that stand for unnamed CVEs, or empty.
+	vendorAdvisory string
 }
 
 type reportedImage struct {
@@ -63,7 +63,7 @@ type reportedImage struct {
 
 // preparation is the state of a call of Prepare. Its identities have no provider, except for those in covered.
 type preparation struct {
-	targets
+	searchIndex
 	inventory  *inventory
 	containers map[findings.Identity]*coverage.Container
 	// idle holds the containers of the workloads without pods.
@@ -90,7 +90,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 		newest: map[imageKey]findings.Report{}, now: now, scanners: s.Scanners, filters: map[string]map[string]*policy.Filter{},
 	}
 	p.dropped = indexDroppedIDs(list, now)
-	p.former = indexFormerImages(list)
+	p.previousImages = indexPreviousImages(list)
 	p.exploited = collectExploitedIDs(list)
 	for i := range containers {
 		p.containers[containers[i].Identity("")] = &containers[i]
@@ -109,7 +109,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 			return err
 		}
 	}
-	slices.SortFunc(p.reported, func(a, b target) int {
+	slices.SortFunc(p.reported, func(a, b containerReports) int {
 		return cmp.Or(cmp.Compare(a.id.Namespace, b.id.Namespace), cmp.Compare(a.workload, b.workload), cmp.Compare(a.id.Container, b.id.Container))
 	})
 	p.byIdentity = map[findings.Identity]*candorv1alpha1.Finding{}
@@ -131,7 +131,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 		}
 	}
 	p.addUnread(expected)
-	s.targets = new(p.targets)
+	s.index = new(p.searchIndex)
 	return nil
 }
 
@@ -186,7 +186,7 @@ func (s *preparation) addReports(
 		if err != nil {
 			return err
 		}
-		t := target{id: id, workload: id.Kind + "/" + id.Name, reports: view.Reports()}
+		t := containerReports{id: id, workload: id.Kind + "/" + id.Name, reports: view.Reports()}
 		for _, report := range view.Reports() {
 			t.images = append(t.images, reportedImage{formatImage(report.Artifact), report.Artifact, report.Entries})
 		}
@@ -194,7 +194,7 @@ func (s *preparation) addReports(
 		if isExpected {
 			t.images = append(t.images, s.listSharedImages(reportType, id, view)...)
 			s.addLaterScans(&t, reportType)
-			t.bundle = findBundle(t.images)
+			t.vendorAdvisory = findVendorAdvisory(t.images)
 			t.gap, isUnscanned = s.findGap(reportType, id, view)
 		}
 		hasGap := t.gap != "" || isUnscanned || view.Gap != nil
