@@ -57,7 +57,7 @@ func triggerOf(d *Detail) Trigger {
 }
 
 // ListActions groups the Tasks for the open vulnerabilities in details, and keeps their order. The details of a container must be adjacent.
-// updateOf returns nil if the image has no ImageUpdate. isIdle is the List's IsIdle.
+// updateOf returns nil if the image has no ImageUpdate. isIdle reports whether a Finding's workload has no Pods.
 func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, isIdle func(*candorv1alpha1.Finding) bool, now time.Time) []*Action {
 	var actions []*Action
 	byTrigger := map[Trigger]*Action{}
@@ -83,6 +83,7 @@ func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, isI
 				add(triggerOf(d), task, own[i:i+1])
 			}
 		default:
+			// A rebuild is named after its most urgent vulnerability. Among equals, one whose package is known gives the better name.
 			most := slices.MinFunc(own, func(a, b *Detail) int {
 				return cmp.Or(a.urgencyAt(now).Compare(b.urgencyAt(now)), trueFirst(len(a.Entries) > 0, len(b.Entries) > 0), cmp.Compare(b.ID, a.ID))
 			})
@@ -147,11 +148,12 @@ func (a *Action) Upgrades() (version string, otherPackages int) {
 	own, others := sets.New[findings.Entry](), sets.New[string]()
 	for _, d := range a.Details {
 		for _, e := range d.SelectedEntries() {
-			switch {
-			case e.Fixed == "":
-			case e.Package == a.Package:
+			if e.Fixed == "" {
+				continue
+			}
+			if e.Package == a.Package {
 				own.Insert(e)
-			default:
+			} else {
 				others.Insert(e.Package)
 			}
 		}

@@ -140,15 +140,21 @@ func (s *Search) considerUnreadReports(
 		if !scansWorkloads(name) || s.inventory.reads(name) {
 			continue
 		}
+
+		// The manager has recorded why the container is not scanned.
 		if f := open[c.Identity(coverage.Provider)]; f != nil && f.Spec.Evidence != nil && len(f.Spec.Evidence.Top) > 0 {
 			result.Cause = coverage.Cause(f.Spec.Evidence.Top[0].ID)
 			result.Remedy = result.Cause.Describe()
 			return result
 		}
+
+		// An open Finding without a reason shows that the manager has a current report.
 		if f := open[c.Identity(name)]; f != nil && f.Spec.ObservedReason == "" {
 			result.Cause, result.Remedy = "", ""
 			return result
 		}
+
+		// A container without a Finding is either clean or not scanned, and only the report could tell which.
 		result.Cause, result.Remedy = CauseUnknown, s.Scanners.describeUnreadProvider(name)
 		if f := open[c.Identity(name)]; f != nil {
 			result.Remedy = f.Spec.ObservedReason + s.Scanners.fetchRemedy()

@@ -169,6 +169,7 @@ func chooseRule(matches []suppression.Match) *suppression.Rule {
 	for _, m := range matches {
 		switch {
 		case m.Statement != nil:
+			// The statement is from a VEXSource, so it is another author's and must not be exported as the user's.
 		case m.Rule.Spec.Category != "" || m.Rule.Spec.Justification != "":
 			triaged = moreCautious(triaged, m.Rule)
 		default:
@@ -180,14 +181,19 @@ func chooseRule(matches []suppression.Match) *suppression.Rule {
 
 // moreCautious prefers a rule that is exported as affected, and otherwise a. Either rule may be nil.
 func moreCautious(a, b *suppression.Rule) *suppression.Rule {
-	if a == nil || b != nil && statusOf(a) == candorv1alpha1.VEXNotAffected && statusOf(b) == candorv1alpha1.VEXAffected {
+	if a == nil || b == nil {
+		return cmp.Or(a, b)
+	}
+	if statusOf(a) == candorv1alpha1.VEXNotAffected && statusOf(b) == candorv1alpha1.VEXAffected {
 		return b
 	}
 	return a
 }
 
+// statusOf returns not_affected only if the rule's author has claimed that. A rule without a result of triage merely hides an entry.
 func statusOf(r *suppression.Rule) candorv1alpha1.VEXStatus {
-	if r.Spec.Category == candorv1alpha1.CategoryAcceptedRisk || r.Spec.Category == "" && r.Spec.Justification == "" {
+	isUntriaged := r.Spec.Category == "" && r.Spec.Justification == ""
+	if r.Spec.Category == candorv1alpha1.CategoryAcceptedRisk || isUntriaged {
 		return candorv1alpha1.VEXAffected
 	}
 	return candorv1alpha1.VEXNotAffected

@@ -166,5 +166,7 @@ func listStoredEntries(f *candorv1alpha1.Finding) []findings.Entry {
 func (d *Detail) HasFix() bool {
 	// NoFix is also false if a tool reports no versions.
 	evidence := d.Finding.Spec.Evidence
-	return !d.NoFix && (evidence != nil && evidence.Fixable > 0 || HasPackages(d.Finding))
+	namesAnyFix := evidence != nil && evidence.Fixable > 0
+	reportsVersions := namesAnyFix || HasPackages(d.Finding)
+	return !d.NoFix && reportsVersions
 }

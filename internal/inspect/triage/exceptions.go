@@ -152,7 +152,13 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		}
 		named := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy
 		for _, r := range byNamespace[f.Namespace] {
-			if r.IsActive(now) && (slices.Contains(named, r.Reference()) || r.SelectsWholeFindings() && r.Selects(f)) {
+			if !r.IsActive(now) {
+				continue
+			}
+
+			hidesEntries := slices.Contains(named, r.Reference())
+			hidesWholeFinding := r.SelectsWholeFindings() && r.Selects(f)
+			if hidesEntries || hidesWholeFinding {
 				add(Exception{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}, 1)
 			}
 		}

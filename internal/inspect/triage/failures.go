@@ -86,6 +86,7 @@ func (p *Planner) listFailures(f *candorv1alpha1.Finding) []Failure {
 		add(stored, findings.Unknown, metav1.Time{})
 	}
 	for _, r := range ListGovernedRecords(f, p.policies, p.now) {
+		// Record.IsLastKnown is set only for vulnerabilities, but the failures of a stale Finding need their remedies too.
 		isLastKnown := isStale(f) && r.Outcome == candorv1alpha1.OutcomeStale
 		if isPresent := r.IsCurrent() || isLastKnown; !isPresent || r.Suppressed {
 			continue

@@ -148,6 +148,8 @@ func summarizeImage(uses []imageUse, now time.Time) *Image {
 		// workloads is the number of workloads up to the last one that has the ID.
 		workloads int
 	}
+
+	// Rebuild counts an ID once for each workload, even if several of its containers run the image. The uses of a workload are adjacent.
 	byID, workloads := make(map[string]counted, len(uses[0].details)), 0
 	for i, use := range uses {
 		image.addContainer(use)

@@ -143,6 +143,7 @@ func (c *inventory) listIdle(ctx context.Context, running sets.Set[findings.Iden
 		active.Insert(key{id.Namespace, reader.Ref{Kind: id.Kind, Name: id.Name}})
 	}
 	for resource, containers := range c.containers {
+		// A Pod or a Job does not start again. If the Pods are unlisted, their absence does not show that a workload is idle.
 		hasEnded := resource.Kind == reader.PodKind || resource.Kind == "Job" || c.objects[resource].IsTerminating
 		if hasEnded || c.isUnlisted(resource.namespace, reader.PodKind) {
 			continue
@@ -151,6 +152,8 @@ func (c *inventory) listIdle(ctx context.Context, running sets.Set[findings.Iden
 		if err != nil {
 			return nil, err
 		}
+
+		// A revision can have containers that its workload no longer has. It counts only for a custom resource, whose template is unknown.
 		_, hasTemplate := findings.WorkloadKinds[workload.Kind]
 		isOldTemplate := hasTemplate && workload != resource.Ref
 		if !exists || isOldTemplate || active.Has(key{resource.namespace, workload}) {

@@ -64,7 +64,7 @@ func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owne
 	o := Owners{ownership, map[key]Owner{}, s.inventory.labels, s.inventory.listPodValues(ownership.Label)}
 	for i := range list {
 		f := &list[i]
-		if f.Labels[candorv1alpha1.LabelSeverity] != "" { // a closed Finding can have an earlier owner
+		if isOpenOrStale := f.Labels[candorv1alpha1.LabelSeverity] != ""; isOpenOrStale { // a closed Finding can have an earlier owner
 			o.recorded[key{f.Namespace, reader.Ref{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name}}] = OwnerOf(f)
 		}
 	}
@@ -96,7 +96,8 @@ func (o Owners) Of(namespace, workload string) Owner {
 		return owner
 	}
 	own, isListed := o.labels[resource]
-	if _, canHaveLabel := findings.WorkloadKinds[kind]; canHaveLabel && !isListed { // such as a CronJob
+	if _, canHaveLabel := findings.WorkloadKinds[kind]; canHaveLabel && !isListed {
+		// The workload was not read, and its own label would take precedence over those of its Pods and its namespace.
 		return ""
 	}
 	if owner := cmp.Or(own[o.Label], reader.ChooseLabel(o.podValues[resource], "")); owner != "" {

@@ -181,10 +181,13 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 	reports, drop := reportType.Read(object)
 	switch {
 	case drop == nil || drop.Reason == findings.DropOwnReport:
+		// The report is valid. Results that Candor itself has published only repeat the Findings, so dropping them loses nothing.
 	case drop.Reason == findings.DropScanJob:
+		// The report is about a Job that scans an image, not about a workload.
 		return p
 	default:
-		p.isUnreadable = len(reports) == 0 || reportType.IsCombined // in other cases, the reader determines whether the report counts
+		// If the report is about one known resource, package reader decides whether it counts, and names the gap for that container.
+		p.isUnreadable = len(reports) == 0 || reportType.IsCombined
 		p.invalid = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
 	}
 	for _, report := range reports {

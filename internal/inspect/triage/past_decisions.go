@@ -37,6 +37,7 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 		})
 		addMatching(details, existing, at)
 
+		// Each further attempt is less exact, and applies only to the details that still have no rule.
 		for i := range existing {
 			existing[i] = p.withoutOutdatedSelectors(existing[i], r)
 		}

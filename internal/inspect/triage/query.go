@@ -221,7 +221,8 @@ func (q Query) Keep() func([]findings.Entry) []findings.Entry {
 	}
 	return func(entries []findings.Entry) []findings.Entry {
 		kept := q.filter(entries)
-		if i := slices.IndexFunc(entries, isVendorAdvisory); i >= 0 && len(kept) == 0 { // it shows that the absence proves nothing
+		if i := slices.IndexFunc(entries, isVendorAdvisory); i >= 0 && len(kept) == 0 {
+			// A vendor's advisory can stand for the searched CVE, so Run needs one to warn that the absence proves nothing.
 			kept = append(kept, entries[i])
 		}
 		return kept
@@ -232,7 +233,11 @@ func (q Query) Keep() func([]findings.Entry) []findings.Entry {
 func (q Query) filter(entries []findings.Entry) []findings.Entry {
 	var found []findings.Entry
 	for i := range entries {
-		if e := &entries[i]; q.Matches(e) && (isVulnerability(*e) || q.matchesID(e.ID)) {
+		e := &entries[i]
+		if !q.Matches(e) {
+			continue
+		}
+		if isVulnerability(*e) || q.matchesID(e.ID) {
 			found = append(found, *e)
 		}
 	}
@@ -270,8 +275,10 @@ func (t *term) hasID(id string) bool {
 		return slices.ContainsFunc(t.ids, func(searched string) bool { return strings.EqualFold(searched, id) })
 	}
 	has := func(id string) bool { return slices.Contains(t.ids, findings.NormalizeID(id)) }
-	policy, rule, hasRule := strings.Cut(id, "/")
-	return has(id) || hasRule && (has(policy) || has(rule))
+	if policy, rule, hasRule := strings.Cut(id, "/"); hasRule {
+		return has(id) || has(policy) || has(rule)
+	}
+	return has(id)
 }
 
 func (w *word) matches(e *findings.Entry) bool {
@@ -307,6 +314,7 @@ func (w word) startsDigest(digest string) bool {
 func containsFold(text, part string) bool {
 	for end := len(part); end <= len(text); end++ {
 		start := end - len(part)
+		// The bit 0x20 is the only difference between an ASCII letter's two cases, so most positions need no full comparison.
 		canMatch := text[start]|0x20 == part[0]|0x20 || part[0] >= utf8.RuneSelf
 		if canMatch && strings.EqualFold(text[start:end], part) {
 			return true

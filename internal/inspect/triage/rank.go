@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package triage answers questions about Findings and reports: what to fix first, where a vulnerability is, and what happened to a
-// Finding. It does not access the cluster.
 package triage
 
 import (
@@ -174,6 +172,8 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	if f.Spec.Source.Provider == coverage.Provider && len(evidence.Top) > 0 {
 		return []string{"not scanned: " + NameCause(coverage.Cause(evidence.Top[0].ID))}
 	}
+
+	// The evidence counts an ID once for each package, so a complete history is the better source.
 	counts, fixable := findings.Brief(evidence), describeFixable(int(evidence.Fixable))
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {
 		counts, fixable = describeOpenIDs(h)

@@ -96,6 +96,8 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
+
+	// add appends the Records for one group of the history. isLatest is true if the group is open, or was the last one to be closed.
 	add := func(ids []string, stored *candorv1alpha1.EntryDates, isLatest bool) {
 		dates := *stored
 		if !at.IsZero() && history.AddedTime(h, stored).After(at) {
@@ -104,11 +106,14 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		evidence := f.Spec.Evidence
 		if !at.IsZero() {
 			if state, isEarlier := history.StateAt(dates, at); isEarlier {
+				// The evidence describes the present, so only the earlier state can say whether an ID was exploited then.
 				dates, evidence = state, nil
 				hasReturnedSince := state.Outcome != ""
 				isLatest = isLatest && !hasReturnedSince
 			}
 		}
+
+		// The history can still list IDs as open after the Finding as a whole was closed. They then share its outcome.
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome = outcome
 			dates.ClosedTime = cmp.Or(closedTime(f), dates.FirstSeenTime)
@@ -121,6 +126,8 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		if dates != *stored {
 			stored = new(dates)
 		}
+
+		// An exploited ID has a deadline of its own, so it gets its own Record. Other adjacent IDs of one type share a Record.
 		var last *Record
 		for i, id := range ids {
 			exploit, isVulnerability := findExploit(evidence, id, stored, at), isFromScanner || strings.HasPrefix(id, "CVE-")
@@ -219,6 +226,7 @@ func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryD
 
 // setDeadline applies the deadlines of a time, or those at which the IDs were closed.
 func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Time) {
+	// The period is computed as if the IDs were not suppressed, because they can have been overdue before their suppression.
 	f, item := r.Finding, history.Item{EntryDates: *r.EntryDates}
 	item.Suppressed = false
 	if r.Suppressed {
@@ -249,7 +257,12 @@ func (r *Record) IsInSameContainer(other *Record) bool {
 	if other == nil || r.Cluster != other.Cluster {
 		return false
 	}
-	return r.Finding == other.Finding || r.isInSameWorkload(other) && r.Finding.Spec.Source.Container == other.Finding.Spec.Source.Container
+	if r.Finding == other.Finding {
+		return true
+	}
+
+	// A container has a Finding for each provider.
+	return r.isInSameWorkload(other) && r.Finding.Spec.Source.Container == other.Finding.Spec.Source.Container
 }
 
 func (r *Record) isInSameWorkload(other *Record) bool {

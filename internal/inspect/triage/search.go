@@ -110,7 +110,7 @@ type run struct {
 	// vendorAdvisories holds containerReports.vendorAdvisory for each container that has one, and no match.
 	vendorAdvisories []string
 	searched         int
-	// departed holds the result of findDeparted for each image.
+	// departed caches the searched IDs that other workloads had until they left each image.
 	departed map[imageKey][]history.Item
 }
 
@@ -129,6 +129,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 			r.add(t.id, image.name, withRecordedRanks(found, s.index.byIdentity[t.id]), false)
 		}
 		if len(r.occurrences) == before {
+			// The reports have no match, but that rules the vulnerability out only if none of these doubts applies.
 			r.checkDropped(t, s.index.dropped[t.id])
 			r.checkRescans(t, s.index.previousImages)
 			if t.vendorAdvisory != "" {
@@ -151,7 +152,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
 }
 
-// searchFinding searches the entries and the history that f stores.
+// searchFinding searches the entries and the history that f stores. isWithdrawn is true if f is in searchIndex.withdrawn.
 func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRead bool) {
 	id, evidence := findings.IdentityOf(f), f.Spec.Evidence
 	q, entries := s.query.In(id, evidence.Artifact), findings.StoredEntries(evidence.Top)
@@ -162,7 +163,10 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRe
 	found := q.filter(entries)
 	addID := func(e findings.Entry) {
 		isListed := slices.ContainsFunc(entries, func(listed findings.Entry) bool { return listed.ID == e.ID })
-		isMatch := q.matchesID(e.ID) || q.Matches(&e) && (isFromScanner || isVulnerability(e))
+		// As in Query.filter, only its whole ID finds a failed check.
+		mayMatchInPart := isFromScanner || isVulnerability(e)
+		isPartialMatch := mayMatchInPart && q.Matches(&e)
+		isMatch := isPartialMatch || q.matchesID(e.ID)
 		if isMatch && !isListed {
 			found, entries = append(found, e), append(entries, e)
 		}
@@ -184,11 +188,15 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRe
 	if f.Spec.ObservedReason != "" && hasVulnerabilities {
 		s.gaps[id] = f.Spec.ObservedReason
 	}
-	isAnswered := len(found) > 0 && q.hasOneID()
+
 	if h := f.Spec.History; scansWorkloads(id.Provider) && !areReportsRead && h != nil && h.Omitted == 0 {
 		return // the history has all selected IDs, and describeUnread names the rest
 	}
-	if isTruncated && !isAnswered && (areReportsRead || hasVulnerabilities) {
+
+	// The evidence omits some entries. They do not matter if the only searched ID was found, or if they cannot be vulnerabilities.
+	isAnswered := len(found) > 0 && q.hasOneID()
+	mayHideVulnerabilities := areReportsRead || hasVulnerabilities
+	if isTruncated && !isAnswered && mayHideVulnerabilities {
 		s.inconclusive = append(s.inconclusive, f.Namespace+"/"+f.Name)
 	}
 }

@@ -53,7 +53,11 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 		open, items := history.OpenEntries(f.Spec.History), recorded[at]
 		for _, item := range open {
 			item.Suppressed = item.Suppressed || isSuppressed(f)
-			if known, isKnown := items[item.ID]; items != nil && (!isKnown || item.FirstSeenTime.Before(&known.FirstSeenTime)) {
+
+			// Two scanners can have a Finding for the container. The one that saw the ID first provides its history.
+			known, isKnown := items[item.ID]
+			isEarliest := !isKnown || item.FirstSeenTime.Before(&known.FirstSeenTime)
+			if hasOccurrences := items != nil; hasOccurrences && isEarliest {
 				items[item.ID] = item
 			}
 		}
@@ -67,6 +71,7 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 				Severity: last.Severity, FirstSeenTime: last.FirstSeenTime, FixedTime: last.ClosedTime, FixedBy: last.FixedBy,
 			})
 		} else if CanHaveCVEs(f) && !isClosed {
+			// The history does not have the ID, which proves nothing if that history is missing or truncated.
 			unlisted = append(unlisted, *f)
 		}
 	}
@@ -74,6 +79,8 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 		item := recorded[location{o.Namespace, o.Workload, o.Container}][o.ID]
 		occurrences[i].FirstSeenTime, occurrences[i].IsSuppressed = item.FirstSeenTime, item.Suppressed
 	}
+
+	// A container that still has a match is affected, so it must not also be listed as fixed.
 	fixed = slices.DeleteFunc(fixed, func(o FixedOccurrence) bool { return recorded[location{o.Namespace, o.Workload, o.Container}] != nil })
 	slices.SortFunc(fixed, func(a, b FixedOccurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Finding, b.Finding))

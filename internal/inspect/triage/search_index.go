@@ -31,9 +31,9 @@ type searchIndex struct {
 	findings []*candorv1alpha1.Finding
 	// withdrawn holds those of the Findings whose IDs have all left complete reports without a fix. They hide no other match.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
-	// dropped is the result of indexDroppedIDs.
+	// dropped holds the IDs that have recently left each container's reports without a fix.
 	dropped map[findings.Identity][]string
-	// previousImages is the result of indexPreviousImages.
+	// previousImages maps each image to the Findings whose workloads have left it.
 	previousImages map[imageKey][]*candorv1alpha1.Finding
 	// unread holds the workloads whose scanner's reports were not read.
 	unread []unreadWorkload
@@ -116,11 +116,13 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	p.withdrawn = sets.New[*candorv1alpha1.Finding]()
 	for i := range list {
 		f := &list[i]
-		hasEntries := f.Spec.Evidence != nil && (verify.IsOpen(outcomeOf(f)) || isStale(f))
+		isCurrent := verify.IsOpen(outcomeOf(f)) || isStale(f)
+		hasEntries := f.Spec.Evidence != nil && isCurrent
 		if hasEntries {
 			p.byIdentity[findings.IdentityOf(f)] = f
 		}
 
+		// A Finding with a reason can have entries that the reports lack, such as those of an old image that a Pod still runs.
 		isCovered := p.covered.Has(findings.IdentityOf(f))
 		isInReports := isCovered && f.Spec.ObservedReason == ""
 		if hasEntries && !isInReports {
@@ -198,7 +200,8 @@ func (s *preparation) addReports(
 			t.gap, isUnscanned = s.findGap(reportType, id, view)
 		}
 		hasGap := t.gap != "" || isUnscanned || view.Gap != nil
-		if !hasGap && (view.Report != nil || view.IsContainerRemoved) {
+		isDescribed := view.Report != nil || view.IsContainerRemoved
+		if isDescribed && !hasGap {
 			s.covered.Insert(id)
 		}
 		s.reported = append(s.reported, t)
@@ -277,14 +280,17 @@ func (s *preparation) findGap(reportType findings.ReportType, id findings.Identi
 	id.Provider = ""
 	switch {
 	case view.Workload != (reader.Ref{}):
+		// The identity names a Pod or a revision of another workload, which is searched under its own name.
 		return "", false
 	case c.Cause != "":
 		return "", true
 	case view.Gap != nil:
 		return view.Gap.Message, false
 	case len(c.SharedDigests) > 0:
+		// The container is covered by a report about the same image in another container, and listSharedImages has added that report.
 		return "", false
 	case s.idle.Has(id) && slices.ContainsFunc(view.Reports(), func(r findings.Report) bool { return r.IsOSUnsupported }):
+		// The Basis rates only the containers of Pods, so this case and the next two repeat its checks for an idle workload.
 		return coverage.UnsupportedOS.Describe(), false
 	case s.idle.Has(id) && view.Latest != nil && coverage.IsOutdated(view.Latest.Updated, view.Latest.Lifetime, s.now):
 		return coverage.ReportOutdated.Describe(), false

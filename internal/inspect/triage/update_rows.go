@@ -203,6 +203,8 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 		r.Workloads = AddName(r.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
 		r.Owners = AddName(r.Owners, f.Owner())
 	}
+
+	// An update is as urgent as the vulnerabilities that it is for. If it is for none, the row is as urgent as its Findings.
 	if fixable := imageupdate.UrgencyOf(u); fixable.Entries > 0 {
 		r.Urgency.Merge(fixable)
 	} else {

@@ -53,7 +53,8 @@ func NewUpdate(indexed *nextstep.Update) *Update {
 
 	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 	concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-	isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid // Message has the advice
+	// If a rule forbids the merge, Message already has the advice.
+	isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid
 	if condition != nil && concernsGit && step.State != nextstep.Ready && !isForbidden {
 		update.PullRequestMessage = condition.Message
 	}

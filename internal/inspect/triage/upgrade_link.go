@@ -44,8 +44,10 @@ func SelectUpgraded(details []*Detail, name string) []*Detail {
 	return selected
 }
 
+// isActionable reports whether an entry is in a step: an upgrade, or the mitigation of an exploit that has no fix.
 func isActionable(d *Detail, e findings.Entry) bool {
-	return e.Package != "" && (e.Fixed != "" || d.IsExploited)
+	needsWork := e.Fixed != "" || d.IsExploited
+	return e.Package != "" && needsWork
 }
 
 func isInStep(e findings.Entry, step upgrade.PackageUpgrade) bool {

@@ -63,7 +63,9 @@ func (v *Vulnerability) add(d *Detail, container int) {
 	if d.FirstSeenTime.Time.Before(v.FirstSeenTime) {
 		v.FirstSeenTime = d.FirstSeenTime.Time
 	}
-	if due := d.Deadline.Due; d.IsCurrent() && !due.IsZero() && (v.DueTime.IsZero() || due.Before(v.DueTime)) {
+	due := d.Deadline.Due
+	isEarliest := v.DueTime.IsZero() || due.Before(v.DueTime)
+	if d.IsCurrent() && !due.IsZero() && isEarliest {
 		v.DueTime = due
 	}
 	if d.IsFixed() && d.ClosedTime.After(v.FixedTime) {

@@ -191,7 +191,8 @@ func (h *History) delayConditions() []metav1.Condition {
 		all = append(all, h.OperatingPolicy.Status.Conditions...)
 	}
 	for _, c := range all {
-		if (c.Type == candorv1alpha1.ConditionBudgetExhausted || c.Type == candorv1alpha1.ConditionLLMPaused) && c.Status == metav1.ConditionTrue {
+		stopsRequests := c.Type == candorv1alpha1.ConditionBudgetExhausted || c.Type == candorv1alpha1.ConditionLLMPaused
+		if stopsRequests && c.Status == metav1.ConditionTrue {
 			delays = append(delays, c)
 		}
 	}
