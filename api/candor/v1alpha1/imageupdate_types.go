@@ -296,6 +296,10 @@ type Candidate struct {
 	// +optional
 	Reason VerdictReason `json:"reason,omitempty"`
 
+	// unsupportedOS is true if the reason is NotComparable because the scanner has no data for the candidate's operating system.
+	// +optional
+	UnsupportedOS bool `json:"unsupportedOS,omitempty"`
+
 	// message explains the verdict.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -336,6 +340,15 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=65536
 	RemovedHashes string `json:"removedHashes,omitempty"`
 
+	// unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+	// system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+	// +optional
+	Unconfirmed *VulnerabilitySet `json:"unconfirmed,omitempty"`
+
+	// confirmedVerdict is the verdict without the unconfirmed removals. This field is set only together with unconfirmed.
+	// +optional
+	ConfirmedVerdict Verdict `json:"confirmedVerdict,omitempty"`
+
 	// remaining contains the selected, unsuppressed vulnerabilities that both images have.
 	// +optional
 	Remaining *VulnerabilitySet `json:"remaining,omitempty"`
@@ -359,7 +372,8 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=64
 	AdditionsHash string `json:"additionsHash,omitempty"`
 
-	// removesAllFixable is true if the verdict is Better or TradeOff, and none of the remaining vulnerabilities has a fix.
+	// removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+	// vulnerabilities has a fix.
 	// +optional
 	RemovesAllFixable bool `json:"removesAllFixable,omitempty"`
 

@@ -32,6 +32,8 @@ const (
 	ObjectionDeclined Objection = "Declined"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
 	ObjectionTradeOff Objection = "TradeOff"
+	// ObjectionUnconfirmedRemovals means that the scanner may not have checked the system packages of the version.
+	ObjectionUnconfirmedRemovals Objection = "UnconfirmedRemovals"
 	// ObjectionMajorUpdate means that the major version changes.
 	ObjectionMajorUpdate Objection = "MajorUpdate"
 	// ObjectionNone means that Candor has no objection. The pull request can still have changes that Candor has not checked.
@@ -47,7 +49,7 @@ type PullRequestJudgment struct {
 	URL string `json:"url,omitempty"`
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+	// NeedsCRDs, TooNew, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
 	// status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`
@@ -72,8 +74,8 @@ type PullRequestJudgment struct {
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
 
-	// scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff or None. It applies until
-	// another scan is complete. This field is unset before the first scan.
+	// scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff, UnconfirmedRemovals or
+	// None. It applies until another scan is complete. This field is unset before the first scan.
 	// +optional
 	ScanObjection Objection `json:"scanObjection,omitempty"`
 }

@@ -222,6 +222,11 @@ func (in *Candidate) DeepCopyInto(out *Candidate) {
 		*out = new(VulnerabilitySet)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.Unconfirmed != nil {
+		in, out := &in.Unconfirmed, &out.Unconfirmed
+		*out = new(VulnerabilitySet)
+		(*in).DeepCopyInto(*out)
+	}
 	if in.Remaining != nil {
 		in, out := &in.Remaining, &out.Remaining
 		*out = new(VulnerabilitySet)

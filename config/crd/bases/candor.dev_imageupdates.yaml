@@ -671,6 +671,11 @@ spec:
                       maxItems: 15
                       type: array
                       x-kubernetes-list-type: atomic
+                    confirmedVerdict:
+                      description: confirmedVerdict is the verdict without the unconfirmed
+                        removals. This field is set only together with unconfirmed.
+                      maxLength: 64
+                      type: string
                     digest:
                       description: digest is the digest that the tag referred to when
                         Candor checked it.
@@ -907,9 +912,9 @@ spec:
                       maxLength: 65536
                       type: string
                     removesAllFixable:
-                      description: removesAllFixable is true if the verdict is Better
-                        or TradeOff, and none of the remaining vulnerabilities has
-                        a fix.
+                      description: |-
+                        removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                        vulnerabilities has a fix.
                       type: boolean
                     runningIn:
                       description: |-
@@ -935,6 +940,101 @@ spec:
                       maxLength: 128
                       minLength: 1
                       type: string
+                    unconfirmed:
+                      description: |-
+                        unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                        system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                      properties:
+                        bySeverity:
+                          description: bySeverity contains the number of vulnerabilities
+                            for each severity.
+                          properties:
+                            critical:
+                              description: critical is the number of entries with
+                                severity CRITICAL.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            high:
+                              description: high is the number of entries with severity
+                                HIGH.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            low:
+                              description: low is the number of entries with severity
+                                LOW.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            medium:
+                              description: medium is the number of entries with severity
+                                MEDIUM.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            unknown:
+                              description: unknown is the number of entries without
+                                a severity.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                          type: object
+                        exploited:
+                          description: exploited is the number of vulnerabilities
+                            that have known exploits.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                        top:
+                          description: top lists up to 20 vulnerabilities, sorted
+                            by known exploits and severity.
+                          items:
+                            description: Vulnerability is a vulnerability in an image.
+                            properties:
+                              exploited:
+                                description: exploited is true if the vulnerability
+                                  has known exploits.
+                                type: boolean
+                              id:
+                                description: id is the ID of the vulnerability, such
+                                  as CVE-2024-1234.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                              package:
+                                description: package is the name of one of the vulnerable
+                                  packages.
+                                maxLength: 128
+                                type: string
+                              severity:
+                                description: 'severity is the severity that the scanner
+                                  reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                                maxLength: 16
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            - severity
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        total:
+                          description: total is the number of vulnerabilities.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                      required:
+                      - total
+                      type: object
                     unreadImages:
                       description: |-
                         unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -945,6 +1045,11 @@ spec:
                       maxItems: 16
                       type: array
                       x-kubernetes-list-type: atomic
+                    unsupportedOS:
+                      description: unsupportedOS is true if the reason is NotComparable
+                        because the scanner has no data for the candidate's operating
+                        system.
+                      type: boolean
                     urgency:
                       description: urgency describes the most urgent vulnerabilities
                         that the candidate removes. It decides the order of pull requests.
@@ -1623,6 +1728,11 @@ spec:
                     maxItems: 15
                     type: array
                     x-kubernetes-list-type: atomic
+                  confirmedVerdict:
+                    description: confirmedVerdict is the verdict without the unconfirmed
+                      removals. This field is set only together with unconfirmed.
+                    maxLength: 64
+                    type: string
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
@@ -1858,9 +1968,9 @@ spec:
                     maxLength: 65536
                     type: string
                   removesAllFixable:
-                    description: removesAllFixable is true if the verdict is Better
-                      or TradeOff, and none of the remaining vulnerabilities has a
-                      fix.
+                    description: |-
+                      removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                      vulnerabilities has a fix.
                     type: boolean
                   runningIn:
                     description: |-
@@ -1885,6 +1995,101 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  unconfirmed:
+                    description: |-
+                      unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                      system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
                   unreadImages:
                     description: |-
                       unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -1895,6 +2100,11 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  unsupportedOS:
+                    description: unsupportedOS is true if the reason is NotComparable
+                      because the scanner has no data for the candidate's operating
+                      system.
+                    type: boolean
                   urgency:
                     description: urgency describes the most urgent vulnerabilities
                       that the candidate removes. It decides the order of pull requests.
@@ -2111,15 +2321,15 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            NeedsCRDs, TooNew, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
                             status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
                         scanObjection:
                           description: |-
-                            scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff or None. It applies until
-                            another scan is complete. This field is unset before the first scan.
+                            scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff, UnconfirmedRemovals or
+                            None. It applies until another scan is complete. This field is unset before the first scan.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2993,6 +3203,11 @@ spec:
                     maxItems: 15
                     type: array
                     x-kubernetes-list-type: atomic
+                  confirmedVerdict:
+                    description: confirmedVerdict is the verdict without the unconfirmed
+                      removals. This field is set only together with unconfirmed.
+                    maxLength: 64
+                    type: string
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
@@ -3228,9 +3443,9 @@ spec:
                     maxLength: 65536
                     type: string
                   removesAllFixable:
-                    description: removesAllFixable is true if the verdict is Better
-                      or TradeOff, and none of the remaining vulnerabilities has a
-                      fix.
+                    description: |-
+                      removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                      vulnerabilities has a fix.
                     type: boolean
                   runningIn:
                     description: |-
@@ -3255,6 +3470,101 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  unconfirmed:
+                    description: |-
+                      unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                      system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
                   unreadImages:
                     description: |-
                       unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -3265,6 +3575,11 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  unsupportedOS:
+                    description: unsupportedOS is true if the reason is NotComparable
+                      because the scanner has no data for the candidate's operating
+                      system.
+                    type: boolean
                   urgency:
                     description: urgency describes the most urgent vulnerabilities
                       that the candidate removes. It decides the order of pull requests.

@@ -44,9 +44,9 @@ func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool 
 	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
 		return false
 	case c.BeyondScope && u.Status.PullRequest.Declines(c): // beside an offer, DescribeDeclinedFix names the fix for an exploit
-		return offer == nil && c.Verdict.IsGain() && removedBy(c).Exploited > 0
+		return offer == nil && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 	case c.Verdict.IsGain():
-		return offer == nil || removesMoreUrgent(c, offer) || removedBy(c).Total > removedBy(offer).Total
+		return offer == nil || removesMoreUrgent(c, offer) || confirmedRemovals(c).Total > confirmedRemovals(offer).Total
 	default: // several versions of a chart can set one tag
 		return !slices.ContainsFunc(u.Status.Candidates, func(other candorv1alpha1.Candidate) bool { return other.Removed != nil && other.Tag == c.Tag })
 	}
@@ -62,8 +62,8 @@ func isMorePromising(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case other == nil:
 		return true
-	case removedBy(c).Exploited != removedBy(other).Exploited:
-		return removedBy(c).Exploited > removedBy(other).Exploited
+	case confirmedRemovals(c).Exploited != confirmedRemovals(other).Exploited:
+		return confirmedRemovals(c).Exploited > confirmedRemovals(other).Exploited
 	case c.Verdict.IsGain() != other.Verdict.IsGain():
 		return c.Verdict.IsGain()
 	default:
@@ -99,7 +99,7 @@ func DescribeLaterRelease(u *candorv1alpha1.ImageUpdate) string {
 	}
 
 	step := "Also consider"
-	if removedBy(c).Exploited > 0 {
+	if confirmedRemovals(c).Exploited > 0 {
 		step = chooseVerb(c, "Plan the upgrade to", "Decide whether to upgrade to")
 	}
 	return fmt.Sprintf("%s %s. %s", step, describeRelease(c), explainLimit(u, c))

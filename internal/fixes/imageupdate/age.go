@@ -29,7 +29,7 @@ func isWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero(
 // IsProposedEarly reports whether c is younger than the minimum age, but does not wait because it removes an exploited vulnerability. c can
 // be nil.
 func IsProposedEarly(c *candorv1alpha1.Candidate) bool {
-	return c != nil && isYoung(c) && c.Verdict.IsGain() && removedBy(c).Exploited > 0
+	return c != nil && isYoung(c) && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 }
 
 func isYoung(c *candorv1alpha1.Candidate) bool { return !c.MinimumAgeTime.IsZero() }

@@ -202,9 +202,10 @@ func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 		chooseVerb(c, "Deploy", "Decide whether to deploy"), nameBuild(c), DescribeEffect(c), place)
 }
 
-func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifTradeOff string) string {
-	if IsTradeOff(c) {
-		return ifTradeOff
+// chooseVerb returns ifDoubtful unless c is better without a doubt.
+func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifDoubtful string) string {
+	if IsTradeOff(c) || c.Unconfirmed != nil {
+		return ifDoubtful
 	}
 	return ifBetter
 }

@@ -87,7 +87,8 @@ func listGains(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candi
 	var gains []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
 		c := &status.Candidates[i]
-		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && c.Reason != candorv1alpha1.UnknownEndOfLife
+		lacksAdvisories := c.Reason == candorv1alpha1.UnknownEndOfLife || c.UnsupportedOS // the earlier verdict can have lacked them too
+		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !lacksAdvisories
 		switch {
 		case IsUnavailable(*c): // the nodes could not pull it either
 		case c.Verdict.IsGain():
@@ -119,12 +120,15 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 
 // Supersedes reports whether c is worth another review. That is so if it removes more exploited vulnerabilities than other. If it removes
 // as many, a better candidate supersedes a trade-off. Otherwise, the CRITICAL ones decide, unless only c is younger than the minimum age.
+// Unconfirmed removals do not count.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	switch {
-	case removedBy(c).Exploited != removedBy(other).Exploited:
+	case isUnproven(c) != isUnproven(other):
+		return isUnproven(other)
+	case confirmedRemovals(c).Exploited != confirmedRemovals(other).Exploited:
 		return removesMoreUrgent(c, other)
-	case IsTradeOff(c) != IsTradeOff(other):
-		return IsTradeOff(other)
+	case ranksAsTradeOff(c) != ranksAsTradeOff(other):
+		return ranksAsTradeOff(other)
 	case isYoung(c) && !isYoung(other):
 		return false
 	default:
@@ -133,16 +137,13 @@ func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 }
 
 func removesMoreUrgent(c, other *candorv1alpha1.Candidate) bool {
-	return cmp.Or(cmp.Compare(removedBy(c).Exploited, removedBy(other).Exploited), cmp.Compare(netCritical(c), netCritical(other))) > 0
+	byExploits := cmp.Compare(confirmedRemovals(c).Exploited, confirmedRemovals(other).Exploited)
+	return cmp.Or(byExploits, cmp.Compare(netCritical(c), netCritical(other))) > 0
 }
 
 // netCritical returns the number of CRITICAL vulnerabilities that c removes, less those that it adds.
 func netCritical(c *candorv1alpha1.Candidate) int32 {
-	return removedBy(c).BySeverity.Critical - ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{}).BySeverity.Critical
-}
-
-func removedBy(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
-	return ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
+	return confirmedRemovals(c).BySeverity.Critical - ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{}).BySeverity.Critical
 }
 
 // IsTradeOff reports whether c has the verdict TradeOff. c can be nil.
@@ -167,17 +168,19 @@ func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
 
 // benefit returns a key for sorting. The candidates that can get no pull request come last.
 func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
-	removed, added := c.Removed.BySeverity, c.Added.BySeverity
+	removed := confirmedRemovals(c)
 	return []int32{
 		penalty(status.PullRequest.Declines(c)),
 		penalty(lacksDraft(status.PullRequest, c)),
-		c.Removed.Exploited,
-		penalty(IsTradeOff(c)),
+		penalty(isUnproven(c)),
+		removed.Exploited,
+		penalty(ranksAsTradeOff(c)),
 		penalty(isYoung(c)),
 		netCritical(c),
-		removed.High - added.High,
-		removed.Medium - added.Medium,
-		c.Removed.Total - c.Added.Total,
+		removed.BySeverity.High - c.Added.BySeverity.High,
+		removed.BySeverity.Medium - c.Added.BySeverity.Medium,
+		removed.Total - c.Added.Total,
+		penalty(c.Unconfirmed != nil),
 	}
 }
 

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/utils/ptr"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
@@ -42,9 +40,7 @@ func DeclineFor(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidat
 
 // FindDeclinedFix returns the declined candidate that removes the most exploits. It returns nil if none removes more than the offer.
 func FindDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
-	countExploits := func(c *candorv1alpha1.Candidate) int32 {
-		return ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{}).Exploited
-	}
+	countExploits := func(c *candorv1alpha1.Candidate) int32 { return confirmedRemovals(c).Exploited }
 
 	var fix *candorv1alpha1.Candidate
 	most := countExploits(offer)

@@ -32,7 +32,16 @@ func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidat
 	if IsProposedEarly(c) {
 		text += " " + earlyNote
 	}
+	text += explainUnconfirmed(c)
 	return text
+}
+
+// explainUnconfirmed returns a sentence that starts with a space, or an empty string.
+func explainUnconfirmed(c *candorv1alpha1.Candidate) string {
+	if c.Unconfirmed == nil {
+		return ""
+	}
+	return " " + UnconfirmedCause
 }
 
 // DescribeWait returns a sentence about a candidate that has ObjectionTooNew.
@@ -83,6 +92,9 @@ func DescribeEffect(c *candorv1alpha1.Candidate) string {
 		return describeBothSides(c, added.Top[0]) + describeAccepted(c)
 	}
 	text := "removes " + countVulnerabilities(removed)
+	if c.Unconfirmed != nil {
+		text += fmt.Sprintf(" (%d unconfirmed)", c.Unconfirmed.Total)
+	}
 	if removed.Total > 1 && removed.Exploited > 0 {
 		text += fmt.Sprintf(", %d of them exploited,", removed.Exploited)
 	}
@@ -95,7 +107,11 @@ func DescribeEffect(c *candorv1alpha1.Candidate) string {
 // describeBothSides returns a phrase such as "removes 20 vulnerabilities (20 high), 1 of them exploited, but adds CVE-2026-1 (HIGH)".
 func describeBothSides(c *candorv1alpha1.Candidate, serious candorv1alpha1.Vulnerability) string {
 	removed := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
-	text := fmt.Sprintf("removes %s (%s)", countVulnerabilities(removed), listSeverities(removed))
+	counts := listSeverities(removed)
+	if c.Unconfirmed != nil {
+		counts += fmt.Sprintf("; %d unconfirmed", c.Unconfirmed.Total)
+	}
+	text := fmt.Sprintf("removes %s (%s)", countVulnerabilities(removed), counts)
 	if removed.Total > 1 && removed.Exploited > 0 {
 		text += fmt.Sprintf(", %d of them exploited", removed.Exploited)
 	}
@@ -180,9 +196,9 @@ func describeNotCompared(c *candorv1alpha1.Candidate) string {
 
 func describeGain(c *candorv1alpha1.Candidate) string {
 	if c.Chart == nil {
-		return findings.Clean(c.Tag+" "+DescribeEffect(c)+".", maxMessage)
+		return findings.Clean(c.Tag+" "+DescribeEffect(c)+"."+explainUnconfirmed(c), maxMessage)
 	}
-	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c)+describeNotCompared(c), maxMessage)
+	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c)+explainUnconfirmed(c)+describeNotCompared(c), maxMessage)
 }
 
 func describeNoGain(c *candorv1alpha1.Candidate) string {

@@ -148,7 +148,7 @@ func SkipBeyondScope(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 
 // removesExploits reports whether c removes each exploited vulnerability that has a fix from u's image.
 func removesExploits(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
-	if !c.Verdict.IsGain() || !replacesImage(c, u.Spec.Image) {
+	if !c.Verdict.IsGain() || mayKeepExploit(c) || !replacesImage(c, u.Spec.Image) {
 		return false
 	}
 	return c.RemovesAllFixable || c.Remaining.Exploited == 0 || c.Urgency.ExploitsHash == u.Spec.Urgency.ExploitsHash
@@ -181,9 +181,9 @@ func followsAll(c *candorv1alpha1.Candidate, earlier []candorv1alpha1.Candidate)
 	return !slices.ContainsFunc(earlier, func(other candorv1alpha1.Candidate) bool { return !IsSmallerStep(&other, c) })
 }
 
-// isPreferred reports whether c is an update that is available no later than a spare candidate.
+// isPreferred reports whether c is a confirmed update that is available no later than a spare candidate.
 func isPreferred(c, spare candorv1alpha1.Candidate) bool {
-	return c.Verdict.IsGain() && !isYounger(c, spare)
+	return c.Verdict.IsGain() && c.Unconfirmed == nil && !isYounger(c, spare)
 }
 
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited

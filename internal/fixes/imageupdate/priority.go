@@ -59,7 +59,7 @@ func AwaitsFixForNewExploit(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	}
 
 	offer := u.Status.Offer()
-	if offer == nil {
+	if offer == nil || mayKeepExploit(offer) {
 		return true
 	}
 	leavesNothing := offer.RemovesAllFixable && hasSameFixes(u)

@@ -60,7 +60,7 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 // image adds a serious one, or if all together add too many, the sum over all images decides between a trade-off and a rejection.
 func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
-	var sum, own difference
+	var sum, own, confirmed difference
 	var seriousImage int
 	var filter policy.Filter
 	overdue := sets.New[string]()
@@ -73,22 +73,21 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		if reason, message := comparison.explainUnknown(nameImage(&c, i)); reason != "" {
 			c.Verdict = candorv1alpha1.VerdictUnknown
 			c.Reason = reason
+			c.UnsupportedOS = reason == candorv1alpha1.UnknownNotComparable && comparison.losesSystemData()
 			c.Message = findings.Clean(message, maxMessage)
 			return c
 		}
+
 		d := comparison.Baseline.compare(comparison.Report)
-		sum.removed = append(sum.removed, d.removed...)
-		sum.remaining = append(sum.remaining, d.remaining...)
-		sum.added = append(sum.added, d.added...)
-		sum.unselected = append(sum.unselected, d.unselected...)
-		sum.accepted = append(sum.accepted, d.accepted...)
-		if replacesOwnImage(&c, i) {
-			own.removed = append(own.removed, d.removed...)
-			own.remaining = append(own.remaining, d.remaining...)
-		}
 		if d.isMoreSerious(sum) {
-			sum.serious, seriousImage = d.serious, i
+			seriousImage = i
 		}
+		sum.add(d)
+		confirmed.add(comparison.Baseline.compare(comparison.withUnconfirmed()))
+		if replacesOwnImage(&c, i) {
+			own.add(d)
+		}
+
 		maps.Copy(overdue, comparison.Baseline.Overdue)
 		filter = comparison.Baseline.Filter // the images share a namespace, and so their policies
 	}
@@ -99,27 +98,41 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	if len(sum.accepted) > 0 {
 		c.AddedSuppressed = summarize(sum.accepted)
 	}
-	removed, added := summarizeAsRated(sum.removed, filter), summarizeAsRated(sum.added, filter)
-	isBalanced := countSevere(added) <= countSevere(summarizeAsRated(slices.Concat(sum.removed, sum.unselected), filter))
+
+	c.Verdict = sum.weigh(filter)
 	switch {
 	case len(sum.removed) == 0:
-		c.Verdict = candorv1alpha1.VerdictRejected
 		c.Message = describeNoGain(&c)
 		c.AddsOnlyUnselected = areAllUnselected(sum.added, filter)
-	case sum.serious == nil && isBalanced:
-		c.Verdict = candorv1alpha1.VerdictBetter
-	case sum.serious == nil, isClearGain(removed, added):
-		c.Verdict = candorv1alpha1.VerdictTradeOff
-	default:
-		c.Verdict = candorv1alpha1.VerdictRejected
+	case !c.Verdict.IsGain():
 		c.Message = describeRejection(&c, seriousImage, toVulnerability(*sum.serious))
-	}
-	if c.Verdict.IsGain() {
-		c.RemovesAllFixable = !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
+	default:
+		if unconfirmed := withoutIDs(sum.removed, confirmed.removed); len(unconfirmed) > 0 {
+			c.Unconfirmed = summarize(unconfirmed)
+			c.ConfirmedVerdict = confirmed.weigh(filter)
+		}
+		c.RemovesAllFixable = c.Unconfirmed == nil && !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
 		c.RemovedHashes = encodeRemovals(own)
 		c.Message = describeGain(&c)
 	}
 	return c
+}
+
+// weigh returns Better, TradeOff or Rejected.
+func (d *difference) weigh(filter policy.Filter) candorv1alpha1.Verdict {
+	removed, added := summarizeAsRated(d.removed, filter), summarizeAsRated(d.added, filter)
+	isBalanced := countSevere(added) <= countSevere(summarizeAsRated(slices.Concat(d.removed, d.unselected), filter))
+
+	switch {
+	case len(d.removed) == 0:
+		return candorv1alpha1.VerdictRejected
+	case d.serious == nil && isBalanced:
+		return candorv1alpha1.VerdictBetter
+	case d.serious == nil, isClearGain(removed, added):
+		return candorv1alpha1.VerdictTradeOff
+	default:
+		return candorv1alpha1.VerdictRejected
+	}
 }
 
 // areAllUnselected reports whether there are entries, none of which the policy selects. An exploit matters under any policy.
@@ -193,7 +206,19 @@ type difference struct {
 	serious *findings.Entry
 }
 
-func (d difference) isMoreSerious(other difference) bool {
+// add includes the difference for another image of the release.
+func (d *difference) add(other difference) {
+	d.removed = append(d.removed, other.removed...)
+	d.remaining = append(d.remaining, other.remaining...)
+	d.added = append(d.added, other.added...)
+	d.accepted = append(d.accepted, other.accepted...)
+	d.unselected = append(d.unselected, other.unselected...)
+	if other.isMoreSerious(*d) {
+		d.serious = other.serious
+	}
+}
+
+func (d *difference) isMoreSerious(other difference) bool {
 	if d.serious == nil {
 		return false
 	}
@@ -263,6 +288,9 @@ func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictR
 		return candorv1alpha1.UnknownScanFailed, "The scanner wrote no complete report about " + image + "."
 	case after.DataSource != before.DataSource:
 		return candorv1alpha1.UnknownNotComparable, "The scanner used different data sources for " + image + " and the running image."
+	case c.losesSystemData():
+		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf(
+			"The scanner has no data for the operating system of %s, so it has not checked the system packages.", image)
 	case after.OSFamily != before.OSFamily:
 		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
 			cmp.Or(after.OSFamily, "no operating system"), image, cmp.Or(before.OSFamily, "none"))

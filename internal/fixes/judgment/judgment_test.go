@@ -54,6 +54,7 @@ func addsOne(u *update)     { candidate(u).Added = &candorv1alpha1.Vulnerability
 func urgent(u *update) {
 	candidate(u).Removed = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1}
 }
+func unconfirmed(u *update) { candidate(u).Unconfirmed = &candorv1alpha1.VulnerabilitySet{Total: 1} }
 func unpublished(u *update) { *candidate(u) = imageupdate.Unpublished("1.2.0") }
 func withCRDs(u *update)    { u.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "widgets.example.com"} }
 func declined(u *update)    { u.Status.PullRequest.DeclinedTags = []string{"1.2.0"} }
@@ -130,6 +131,11 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"Declined":    {{declined, tradeOff}, {declined, obsolete}},
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},
+		"UnconfirmedRemovals": {
+			{unconfirmed, major},
+			{unconfirmed, fromCandor},
+			{unconfirmed, stored, unscanned},
+		},
 		"None": {
 			{},
 			{unscanned, seen(60)},

@@ -95,6 +95,7 @@ func TestEachSituationHasItsStep(t *testing.T) {
 		{[]change{stored, caveat("ChecksFailed")}, Review, "PullRequestOpen", "^Correct the failed checks of URL$"},
 		{[]change{stored, grouped, caveat("ChecksFailed"), failedLint}, Review, "", "^Correct the failed checks of URL: lint"},
 		{[]change{stored, caveat("FromALaterVersion")}, Forbid, "", "^Do not merge URL, for the reason"},
+		{[]change{fromCandor, unconfirmed, stored}, Review, "", "^Review URL, and check in the publisher's release notes"},
 		{[]change{major, urgent, grouped, stored}, Review, "", "^Review the major update"},
 		{[]change{tradeOff, addsCVE, grouped, stored}, Review, "TradeOff", "^Review URL, which adds CVE-1 .*, merge it"},
 		{[]change{tradeOff, draft, stored}, Review, "TradeOff", "^Review URL.*mark the draft"},

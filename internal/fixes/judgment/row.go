@@ -117,6 +117,8 @@ func (r *Row) findScanObjection() candorv1alpha1.Objection {
 		return candorv1alpha1.ObjectionUnpublished
 	case r.IsScanned && imageupdate.IsTradeOff(c), c == r.Update.Status.TradeOff:
 		return candorv1alpha1.ObjectionTradeOff
+	case r.IsScanned && c.Unconfirmed != nil:
+		return candorv1alpha1.ObjectionUnconfirmedRemovals
 	case r.IsScanned && c.Verdict.IsGain(), r.IsScanned && removesNothing && addsNothing:
 		return candorv1alpha1.ObjectionNone
 	case r.IsScanned:

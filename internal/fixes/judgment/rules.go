@@ -152,6 +152,13 @@ var rules = []Rule{
 		Comment: "Merge this pull request only if you accept the vulnerabilities that {update} adds.",
 	},
 	{
+		Objection: candorv1alpha1.ObjectionUnconfirmedRemovals, Effect: Review, Reason: string(candorv1alpha1.ObjectionUnconfirmedRemovals),
+		applies: scanFound(candorv1alpha1.ObjectionUnconfirmedRemovals),
+		step:    phrase("Review", ", and check in the publisher's release notes that it has the fixes"),
+		Fact:    "may only hide vulnerabilities from the scanner",
+		Comment: "Before you merge this pull request, check in the publisher's release notes that {update} has the fixes.",
+	},
+	{
 		Objection: candorv1alpha1.ObjectionMajorUpdate, Effect: Review, Reason: string(candorv1alpha1.ObjectionMajorUpdate),
 		applies: func(r *Row) bool { return r.IsMajor() || len(imageupdate.ListMajorChanges(r.Candidate)) > 0 },
 		step:    describeMajorUpdate,

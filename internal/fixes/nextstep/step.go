@@ -201,6 +201,9 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case opensNoPullRequests && judgment.RuleFor(u, offer).IsTradeOff():
 		return newStep(NeedsPerson, candorv1alpha1.ReasonTradeOff,
 			own("If you accept that the update adds "), quote(judgment.NameWorst(offer.Added)), own(", deploy it."))
+	case opensNoPullRequests && offer.Unconfirmed != nil:
+		return newStep(NeedsPerson, string(candorv1alpha1.ObjectionUnconfirmedRemovals),
+			own("Check in the publisher's release notes that the new version has the fixes, and then deploy it."))
 	case opensNoPullRequests && imageupdate.NameMajorChanges(offer) != "":
 		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, body: say(RoleWarning,
 			own("Read the release notes"), own(" before you deploy the new version, which takes "), quote(imageupdate.NameMajorChanges(offer)), own("."))}

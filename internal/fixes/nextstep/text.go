@@ -72,7 +72,7 @@ func (s Step) describeOpen() Sentences {
 // listNotes returns what else a user should know about the version that the step is about.
 func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 	if s.Candidate == nil {
-		return slices.Concat(describeProven(s.proven), describeNotCompared(s.proven), describeNotCompared(imageupdate.Advised(u)))
+		return slices.Concat(describeProven(s.proven), describeBlindSpots(s.proven), describeBlindSpots(imageupdate.Advised(u)))
 	}
 
 	return slices.Concat(
@@ -80,7 +80,7 @@ func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 		describeFurtherAdvice(u, s),
 		describeAge(s.Candidate),
 		describeLeft(s.Candidate),
-		describeNotCompared(s.Candidate),
+		describeBlindSpots(s.Candidate),
 		say(RoleDetail, quote(imageupdate.DescribeUnavailable(&u.Status))),
 	)
 }
@@ -124,12 +124,21 @@ func describeLeft(c *candorv1alpha1.Candidate) Sentences {
 	return say(RoleWarning, own("The update leaves"), own(" "), quote(judgment.NameWorst(left)), own("."))
 }
 
-// describeNotCompared returns nothing if c is nil.
-func describeNotCompared(c *candorv1alpha1.Candidate) Sentences {
-	if c == nil || imageupdate.NotCompared(c) == "" {
+// describeBlindSpots returns a warning for each part of c that the scan may not cover. It returns nothing if c is nil.
+func describeBlindSpots(c *candorv1alpha1.Candidate) Sentences {
+	if c == nil {
 		return nil
 	}
-	return say(RoleWarning, own("Not compared:"), own(" "), quote(imageupdate.NotCompared(c)), own("."))
+
+	var warnings Sentences
+	if c.Unconfirmed != nil {
+		warnings = say(RoleWarning, own("Unconfirmed:"), own(" the removal of "), quote(judgment.NameWorst(c.Unconfirmed)),
+			own(". "+imageupdate.UnconfirmedCause))
+	}
+	if images := imageupdate.NotCompared(c); images != "" {
+		warnings = append(warnings, say(RoleWarning, own("Not compared:"), own(" "), quote(images), own("."))...)
+	}
+	return warnings
 }
 
 // Causes lets a list state a common cause only once. It maps each message to the name of the first item that has it.

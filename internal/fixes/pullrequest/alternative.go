@@ -58,7 +58,10 @@ func (f Facts) hasSoundPullRequest() bool {
 func (f Facts) findSmallerStep(c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
 	for _, smaller := range listCandidates(f.Update) {
 		isUsable := smaller.Verdict == candorv1alpha1.VerdictBetter && !f.Record.Declines(smaller) && imageupdate.IsSmallerStep(smaller, c)
-		if isUsable && !imageupdate.Supersedes(c, smaller) && smaller.Removed.Total >= c.Removed.Total {
+		if !isUsable || smaller.Unconfirmed != nil {
+			continue
+		}
+		if !imageupdate.Supersedes(c, smaller) && smaller.Removed.Total >= c.Removed.Total {
 			return smaller
 		}
 	}

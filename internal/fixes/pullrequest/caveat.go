@@ -33,6 +33,9 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 	if major := imageupdate.NameMajorChanges(c); major != "" { // a description from before version 0.11.0 lacks that warning
 		values = append(values, major)
 	}
+	if c.Unconfirmed != nil {
+		values = append(values, c.Unconfirmed.Total)
+	}
 	return Hash(values...)
 }
 
@@ -167,10 +170,14 @@ func (f Facts) hasBaseMoved() bool {
 
 // describeAdvantage returns a phrase for the reason why one candidate supersedes another. Both can be nil.
 func describeAdvantage(better, worse *candorv1alpha1.Candidate) string {
-	if imageupdate.IsTradeOff(worse) && !imageupdate.IsTradeOff(better) {
+	switch {
+	case worse != nil && worse.Unconfirmed != nil:
+		return "has more confirmed fixes"
+	case imageupdate.IsTradeOff(worse) && !imageupdate.IsTradeOff(better):
 		return "adds fewer serious vulnerabilities"
+	default:
+		return "removes more urgent vulnerabilities"
 	}
-	return "removes more urgent vulnerabilities"
 }
 
 // describeCaveat returns a sentence that names no vulnerability, and the verdict that supports it. The verdict can be empty.

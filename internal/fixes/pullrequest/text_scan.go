@@ -54,6 +54,9 @@ func (d Description) writeSummary(b *strings.Builder) {
 	if note := describeEarlyUpdate(p); note != "" {
 		fmt.Fprintf(b, "**%s**\n\n", note)
 	}
+	if note := d.describeUnconfirmed(p); note != "" {
+		fmt.Fprintf(b, "**%s** Check in the publisher's release notes that this version has the fixes.\n\n", note)
+	}
 	if imageupdate.IsTradeOff(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added, false)
@@ -69,6 +72,14 @@ func (d Description) writeSummary(b *strings.Builder) {
 	default:
 		b.WriteString("The scan found no added vulnerabilities.\n\n")
 	}
+}
+
+// describeUnconfirmed returns an empty string if all of c's removals are confirmed.
+func (d Description) describeUnconfirmed(c *candorv1alpha1.Candidate) string {
+	if c.Unconfirmed == nil {
+		return ""
+	}
+	return imageupdate.UnconfirmedCause + " The scan therefore does not confirm the removal of " + d.count(c.Unconfirmed) + "."
 }
 
 func isEmpty(set *candorv1alpha1.VulnerabilitySet) bool { return set == nil || set.Total == 0 }

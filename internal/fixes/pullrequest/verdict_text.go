@@ -119,6 +119,8 @@ func (e imageComment) describeStep() string {
 		return "Merge either this pull request or " + a.url + ", which sets the same version."
 	case a.needsPerson:
 		return joinSentences(own, fmt.Sprintf("Review the trade-off %s (%s) %s.", a.url, code(a.candidate.Version()), order))
+	case a.candidate.Unconfirmed != nil:
+		return joinSentences(own, fmt.Sprintf("Review %s (%s) %s.", a.url, code(a.candidate.Version()), order))
 	default:
 		return joinSentences(own, fmt.Sprintf("Merge %s (%s) %s.", a.url, code(a.candidate.Version()), order))
 	}
@@ -142,7 +144,7 @@ func (d Description) describeEffect(c *candorv1alpha1.Candidate, subject string)
 	if left := c.Remaining; left != nil && (left.Exploited > 0 || left.BySeverity.Critical > 0) {
 		text += " It leaves " + d.countAndName(left) + "."
 	}
-	return text
+	return joinSentences(text, d.describeUnconfirmed(c))
 }
 
 // countAndName is like count, but also names the most urgent vulnerability.

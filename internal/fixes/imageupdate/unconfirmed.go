@@ -1,0 +1,85 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// The shortest report can belong to the image that the scanner cannot read, so a search for the best one must not take silence for proof.
+// There is no such rule for libraries, because an honest rebuild often removes all entries of a language.
+
+// losesSystemData reports whether the scanner is known to have no data for the new image's system, although it checks the running one.
+func (c Comparison) losesSystemData() bool {
+	return c.Report.IsOSUnsupported && !c.Baseline.Report.IsOSUnsupported
+}
+
+// withUnconfirmed returns the report about the new image. If all entries for system packages have vanished in a way that a rebuild does not
+// explain, the result has them again.
+func (c Comparison) withUnconfirmed() *findings.Report {
+	if slices.ContainsFunc(c.Report.Entries, isInSystem) {
+		return c.Report
+	}
+
+	vanished := slices.DeleteFunc(slices.Clone(c.Baseline.Report.Entries), func(e findings.Entry) bool { return !isInSystem(e) })
+	hadNoFix := slices.ContainsFunc(vanished, func(e findings.Entry) bool { return e.Fixed == "" })
+	hasOtherRelease := c.Report.OSMajor != c.Baseline.Report.OSMajor // this also works if the scanner omits the entries without a fix
+	if !hadNoFix && !hasOtherRelease {
+		return c.Report
+	}
+
+	report := *c.Report
+	report.Entries = slices.Concat(report.Entries, vanished)
+	return &report
+}
+
+func isInSystem(e findings.Entry) bool { return e.Part == findings.PartOS }
+
+func withoutIDs(entries, omitted []findings.Entry) []findings.Entry {
+	ids := sets.New[string]()
+	for _, e := range omitted {
+		ids.Insert(e.ID)
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return ids.Has(e.ID) })
+}
+
+// confirmedRemovals returns the counts by which candidates are compared.
+func confirmedRemovals(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
+	removed := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
+	unconfirmed := ptr.Deref(c.Unconfirmed, candorv1alpha1.VulnerabilitySet{})
+
+	return candorv1alpha1.VulnerabilitySet{
+		Total:     removed.Total - unconfirmed.Total,
+		Exploited: removed.Exploited - unconfirmed.Exploited,
+		BySeverity: candorv1alpha1.SeverityCounts{
+			Critical: removed.BySeverity.Critical - unconfirmed.BySeverity.Critical,
+			High:     removed.BySeverity.High - unconfirmed.BySeverity.High,
+			Medium:   removed.BySeverity.Medium - unconfirmed.BySeverity.Medium,
+		},
+	}
+}
+
+// isUnproven reports whether c is a gain only if its unconfirmed removals are real.
+func isUnproven(c *candorv1alpha1.Candidate) bool {
+	return c.ConfirmedVerdict == candorv1alpha1.VerdictRejected
+}
+
+// ranksAsTradeOff reports whether c is a trade-off, or would be one without its unconfirmed removals.
+func ranksAsTradeOff(c *candorv1alpha1.Candidate) bool {
+	return IsTradeOff(c) || c.ConfirmedVerdict == candorv1alpha1.VerdictTradeOff
+}
+
+// mayKeepExploit reports whether the removal of an exploited vulnerability is unconfirmed.
+func mayKeepExploit(c *candorv1alpha1.Candidate) bool {
+	return c.Unconfirmed != nil && c.Unconfirmed.Exploited > 0
+}
+
+// UnconfirmedCause explains a candidate's unconfirmed removals. It names no vulnerability.
+const UnconfirmedCause = "The scanner lists no vulnerability in the system packages of the new image, and may not have checked them."
