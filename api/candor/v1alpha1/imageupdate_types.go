@@ -62,6 +62,23 @@ type ImageUpdateSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	UrgencyHash string `json:"urgencyHash,omitempty"`
+
+	// rollbacks lists the images that the containers have run, and have left for an earlier one, newest first. Candor does not recommend
+	// these versions again.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Rollbacks []WorkloadRollback `json:"rollbacks,omitempty"`
+}
+
+// WorkloadRollback is a Rollback with its workload.
+type WorkloadRollback struct {
+	// workload is the kind and the name of the workload, such as "Deployment/web".
+	// +optional
+	// +kubebuilder:validation:MaxLength=400
+	Workload string `json:"workload,omitempty"`
+
+	Rollback `json:",inline"`
 }
 
 // Urgency describes the most urgent vulnerabilities among those that an update can remove.
@@ -287,6 +304,10 @@ type Candidate struct {
 	// time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
 	// +optional
 	MinimumAgeTime metav1.Time `json:"minimumAgeTime,omitzero"`
+
+	// rollback is set if a workload has run the candidate, and has gone back. The version then counts as declined.
+	// +optional
+	Rollback *WorkloadRollback `json:"rollback,omitempty"`
 
 	// verdict is Better, TradeOff, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
 	// +optional
@@ -566,6 +587,10 @@ const (
 	UpdateTradeOff ImageUpdateState = "TradeOff"
 	// UpdatePullRequestOpen means that a pull request is open, that its version is Better, and that no update in it has to wait.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
+	// UpdateMerged means that Git has the proposal or the trade-off, but that the vulnerable image still runs.
+	UpdateMerged ImageUpdateState = "Merged"
+	// UpdateDeclined means that a user has closed, reverted or rolled back the proposal or the trade-off.
+	UpdateDeclined ImageUpdateState = "Declined"
 	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours. Its pull request can be open.
 	UpdateTooNew ImageUpdateState = "TooNew"
 	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
@@ -640,7 +665,8 @@ type Advice struct {
 
 // ImageUpdateStatus is the current state of an ImageUpdate.
 type ImageUpdateStatus struct {
-	// state is Scanning, Proposed, TradeOff, PullRequestOpen, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+	// state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
+	// Obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="State"
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`

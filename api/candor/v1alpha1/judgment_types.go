@@ -28,6 +28,8 @@ const (
 	ObjectionTooNew Objection = "TooNew"
 	// ObjectionNotScanned was stored by version 0.10.0 for a group with a version that Candor would not scan. Each group now needs a review.
 	ObjectionNotScanned Objection = "NotScanned"
+	// ObjectionRolledBack means that a workload has run the version, and has gone back to an earlier one.
+	ObjectionRolledBack Objection = "RolledBack"
 	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.
 	ObjectionDeclined Objection = "Declined"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
@@ -49,7 +51,7 @@ type PullRequestJudgment struct {
 	URL string `json:"url,omitempty"`
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
+	// NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
 	// status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`

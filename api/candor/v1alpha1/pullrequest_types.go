@@ -448,6 +448,11 @@ type PullRequestStatus struct {
 	// +optional
 	Verified bool `json:"verified,omitempty"`
 
+	// otherEnvironments is true if the pull request edits a file that other environments can use too. This field is unset until Candor has
+	// checked that.
+	// +optional
+	OtherEnvironments *bool `json:"otherEnvironments,omitempty"`
+
 	// baseCommit is the commit of the base branch that Candor last searched.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -556,8 +561,11 @@ type DeclinedPullRequest struct {
 	Reverted bool `json:"reverted,omitempty"`
 }
 
-// Declines reports whether a user has declined a candidate's version or digest. s may be nil.
+// Declines reports whether a user has declined a candidate's version or digest, or has rolled it back. s may be nil.
 func (s *PullRequestStatus) Declines(c *Candidate) bool {
+	if c != nil && c.Rollback != nil {
+		return true
+	}
 	return s != nil && (slices.Contains(s.DeclinedTags, c.Version()) || slices.Contains(s.DeclinedTags, DeclinedDigest(c.Digest)))
 }
 

@@ -158,6 +158,55 @@ spec:
                   scans its candidates, such as "rhacs". This field is unset for "trivy".
                 maxLength: 63
                 type: string
+              rollbacks:
+                description: |-
+                  rollbacks lists the images that the containers have run, and have left for an earlier one, newest first. Candor does not recommend
+                  these versions again.
+                items:
+                  description: WorkloadRollback is a Rollback with its workload.
+                  properties:
+                    from:
+                      description: from is the image that the container has left.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    time:
+                      description: time is the time when Candor saw the earlier image
+                        again.
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be a date and time with a time zone, for example
+                          2027-03-31T00:00:00Z
+                        rule: self.matches(r'^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$')
+                          && timestamp(self.substring(0, 19).replace('0000', '2000')
+                          + 'Z').getFullYear() > 0
+                    workload:
+                      description: workload is the kind and the name of the workload,
+                        such as "Deployment/web".
+                      maxLength: 400
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               urgency:
                 description: |-
                   urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
@@ -916,6 +965,45 @@ spec:
                         removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
                         vulnerabilities has a fix.
                       type: boolean
+                    rollback:
+                      description: rollback is set if a workload has run the candidate,
+                        and has gone back. The version then counts as declined.
+                      properties:
+                        from:
+                          description: from is the image that the container has left.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        time:
+                          description: time is the time when Candor saw the earlier
+                            image again.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        workload:
+                          description: workload is the kind and the name of the workload,
+                            such as "Deployment/web".
+                          maxLength: 400
+                          type: string
+                      type: object
                     runningIn:
                       description: |-
                         runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -1972,6 +2060,45 @@ spec:
                       removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
                       vulnerabilities has a fix.
                     type: boolean
+                  rollback:
+                    description: rollback is set if a workload has run the candidate,
+                      and has gone back. The version then counts as declined.
+                    properties:
+                      from:
+                        description: from is the image that the container has left.
+                        properties:
+                          digest:
+                            description: digest is the image digest, if the scanner
+                              reported it.
+                            maxLength: 160
+                            type: string
+                          registry:
+                            description: registry is the host name of the registry.
+                            maxLength: 256
+                            type: string
+                          repository:
+                            description: repository is the name of the image without
+                              the registry or tag.
+                            maxLength: 256
+                            type: string
+                          tag:
+                            description: tag is the image tag. This field is unset
+                              for images that are referenced by digest.
+                            maxLength: 128
+                            type: string
+                        type: object
+                      time:
+                        description: time is the time when Candor saw the earlier
+                          image again.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      workload:
+                        description: workload is the kind and the name of the workload,
+                          such as "Deployment/web".
+                        maxLength: 400
+                        type: string
+                    type: object
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -2321,7 +2448,7 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
+                            NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
                             status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
@@ -2381,6 +2508,11 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  otherEnvironments:
+                    description: |-
+                      otherEnvironments is true if the pull request edits a file that other environments can use too. This field is unset until Candor has
+                      checked that.
+                    type: boolean
                   others:
                     description: |-
                       others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
@@ -2783,8 +2915,9 @@ spec:
                 maxLength: 16
                 type: string
               state:
-                description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
-                  TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+                description: |-
+                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
+                  Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -3447,6 +3580,45 @@ spec:
                       removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
                       vulnerabilities has a fix.
                     type: boolean
+                  rollback:
+                    description: rollback is set if a workload has run the candidate,
+                      and has gone back. The version then counts as declined.
+                    properties:
+                      from:
+                        description: from is the image that the container has left.
+                        properties:
+                          digest:
+                            description: digest is the image digest, if the scanner
+                              reported it.
+                            maxLength: 160
+                            type: string
+                          registry:
+                            description: registry is the host name of the registry.
+                            maxLength: 256
+                            type: string
+                          repository:
+                            description: repository is the name of the image without
+                              the registry or tag.
+                            maxLength: 256
+                            type: string
+                          tag:
+                            description: tag is the image tag. This field is unset
+                              for images that are referenced by digest.
+                            maxLength: 128
+                            type: string
+                        type: object
+                      time:
+                        description: time is the time when Candor saw the earlier
+                          image again.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      workload:
+                        description: workload is the kind and the name of the workload,
+                          such as "Deployment/web".
+                        maxLength: 400
+                        type: string
+                    type: object
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then

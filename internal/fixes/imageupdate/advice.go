@@ -80,6 +80,8 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithMergeable(u).Status.Candidates})
 	switch proposal := u.Status.Offer(); {
+	case IsRolledBack(best): // so are all others
+		return nil
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))
 	case best != nil && NeedsNewCRDs(u, best.Tag):
@@ -138,7 +140,7 @@ func nameFirst(names []string) string {
 
 // DescribeWithAdvice is like Describe, but adds the advice if there is any.
 func DescribeWithAdvice(u *candorv1alpha1.ImageUpdate) string {
-	if u.Status.Advice == nil {
+	if u.Status.Advice == nil || IsRolledBack(u.Status.Offer()) {
 		return Describe(u)
 	}
 	return Describe(u) + " " + u.Status.Advice.Message

@@ -43,6 +43,8 @@ func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool 
 	switch offer := u.Status.Offer(); {
 	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
 		return false
+	case IsRolledBack(c) && !c.BeyondScope:
+		return false
 	case c.BeyondScope && u.Status.PullRequest.Declines(c): // beside an offer, DescribeDeclinedFix names the fix for an exploit
 		return offer == nil && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 	case c.Verdict.IsGain():

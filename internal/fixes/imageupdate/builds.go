@@ -137,7 +137,8 @@ func CommitOf(running, build string) string {
 // adviseBuild returns the advice to run a newer build. It returns nil if none is better, or if all that the build removes has been
 // suppressed or withdrawn since its scan. A build that leaves the only exploited vulnerabilities is not the step either.
 func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
-	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Verdict.IsGain() })
+	isDeployable := func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Verdict.IsGain() && !IsRolledBack(&c) }
+	i := slices.IndexFunc(u.Status.Candidates, isDeployable)
 	if i < 0 {
 		return nil
 	}
@@ -204,7 +205,7 @@ func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 
 // chooseVerb returns ifDoubtful unless c is better without a doubt.
 func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifDoubtful string) string {
-	if IsTradeOff(c) || c.Unconfirmed != nil {
+	if IsTradeOff(c) || IsRolledBack(c) || c.Unconfirmed != nil {
 		return ifDoubtful
 	}
 	return ifBetter
@@ -218,6 +219,8 @@ func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 			continue
 		}
 		switch leftover := findUrgentLeftover(&c, needs); {
+		case c.Verdict.IsGain() && IsRolledBack(&c):
+			return fmt.Sprintf("The build %s %s, but %s.", nameBuild(&c), DescribeEffect(&c), DescribeRollback(c.Rollback))
 		case c.Verdict.IsGain() && leftover != "":
 			return fmt.Sprintf("The build %s %s, but still has the exploited %s.", nameBuild(&c), DescribeEffect(&c), leftover)
 		case c.Verdict.IsGain():

@@ -61,7 +61,8 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 // A candidate that waits for the minimum age is never chosen.
 func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	gains := slices.DeleteFunc(listGains(status), func(c *candorv1alpha1.Candidate) bool { return mustWait(status, c) })
-	if i := slices.IndexFunc(gains, func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) }); i >= 0 {
+	isPinned := func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) && !IsRolledBack(c) }
+	if i := slices.IndexFunc(gains, isPinned); i >= 0 {
 		pinned := gains[i]
 		gains = slices.DeleteFunc(gains, func(c *candorv1alpha1.Candidate) bool { return !canReplace(status.PullRequest, c, pinned) })
 		if len(gains) == 0 || !status.PullRequest.IsOpen() {

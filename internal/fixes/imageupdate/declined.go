@@ -30,12 +30,29 @@ func FindDecline(pr *candorv1alpha1.PullRequestStatus, version string) Decline {
 	return Decline{Version: version}
 }
 
-// DeclineFor is like FindDecline for a candidate that pr declines.
+// DeclineFor is like FindDecline for a candidate that pr declines. After a rollback, pr can be nil, and the result can be empty.
 func DeclineFor(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) Decline {
-	if slices.Contains(pr.DeclinedTags, c.Version()) {
-		return FindDecline(pr, c.Version())
+	for _, version := range []string{c.Version(), candorv1alpha1.DeclinedDigest(c.Digest)} {
+		if pr != nil && slices.Contains(pr.DeclinedTags, version) {
+			return FindDecline(pr, version)
+		}
 	}
-	return FindDecline(pr, candorv1alpha1.DeclinedDigest(c.Digest))
+	return Decline{}
+}
+
+// FindObjectingDecline returns the declined update that makes the update to a version need a review. The boolean is false if there is none.
+// Closing a larger update is the usual way to postpone it, and is no objection to a smaller fix.
+func FindObjectingDecline(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, version string) (Decline, bool) {
+	for _, declined := range slices.Backward(pr.DeclinedTags) {
+		d := FindDecline(pr, declined)
+		isClosedMajor := !d.Reverted && distanceOf(u, declined) == UpdateMajor
+		isClosedMinor := !d.Reverted && d.URL != "" && distanceOf(u, declined) == UpdateMinor // without a link, it may have been reverted
+		if isClosedMajor || (isClosedMinor && distanceOf(u, version) == UpdatePatch) {
+			continue
+		}
+		return d, true
+	}
+	return Decline{}, false
 }
 
 // FindDeclinedFix returns the declined candidate that removes the most exploits. It returns nil if none removes more than the offer.
@@ -56,10 +73,22 @@ func FindDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1al
 
 // DescribeDecline says why Candor does not propose a candidate that pr declines, and how to take it after all.
 func DescribeDecline(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
-	const format = "A user %s the pull request for %s, so Candor does not propose this version again. To take the update after all, %s."
+	const format = "%s, so Candor does not propose this version again. To take the update after all, %s."
 	d := DeclineFor(pr, c)
-	action, remedy := explainDecline(d)
-	return fmt.Sprintf(format, action, d.Version, remedy)
+
+	cause := fmt.Sprintf("A user %s the pull request for %s", nameRefusal(d), d.Version)
+	if c.Rollback != nil {
+		cause = DescribeRollback(c.Rollback)
+	}
+	return fmt.Sprintf(format, cause, describeUndoing(d))
+}
+
+// DescribeEarlierDecline returns a sentence about a result of FindObjectingDecline.
+func DescribeEarlierDecline(d Decline) string {
+	if d.URL == "" {
+		return fmt.Sprintf("That was the update to %s.", d.Version)
+	}
+	return fmt.Sprintf("A user %s %s for %s.", nameRefusal(d), d.URL, d.Version)
 }
 
 // DescribeDeclinedFix returns a sentence for the result of FindDeclinedFix, or an empty string.
@@ -69,17 +98,31 @@ func DescribeDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candor
 		return ""
 	}
 
-	_, remedy := explainDecline(DeclineFor(status.PullRequest, fix))
+	remedy := describeUndoing(DeclineFor(status.PullRequest, fix))
 	return fmt.Sprintf("To take the declined version %s, which removes more exploited vulnerabilities, %s.", fix.Version(), remedy)
 }
 
-func explainDecline(d Decline) (action, remedy string) {
+func nameRefusal(d Decline) string {
 	switch {
 	case d.URL == "":
-		return "closed or reverted", "reopen its pull request, or set the version yourself"
+		return "closed or reverted"
 	case d.Reverted:
-		return "reverted", "apply " + d.URL + " again"
+		return "reverted"
 	default:
-		return "closed", "reopen " + d.URL + " and merge it"
+		return "closed"
+	}
+}
+
+// describeUndoing returns the way to take a declined update.
+func describeUndoing(d Decline) string {
+	switch {
+	case d.Version == "": // only the cluster has shown the rollback
+		return "deploy it yourself"
+	case d.URL == "":
+		return "reopen its pull request, or set the version yourself"
+	case d.Reverted:
+		return "apply " + d.URL + " again"
+	default:
+		return "reopen " + d.URL + " and merge it"
 	}
 }

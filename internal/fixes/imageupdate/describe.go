@@ -33,6 +33,9 @@ func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidat
 		text += " " + earlyNote
 	}
 	text += explainUnconfirmed(c)
+	if IsRolledBack(c) {
+		text += " Candor does not recommend it, because " + DescribeRollback(c.Rollback) + "."
+	}
 	return text
 }
 

@@ -85,6 +85,7 @@ func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1
 		contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
 		priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
 	}
+	spec.Rollbacks = listRollbacks(spec.Image, group)
 	spec.EntriesHash = Hash(sets.List(contents)...)
 	spec.UrgencyHash = Hash(append(sets.List(priorities), spec.EntriesHash)...)
 	return spec

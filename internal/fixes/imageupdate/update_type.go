@@ -100,7 +100,7 @@ func distanceOf(u *candorv1alpha1.ImageUpdate, version string) UpdateType {
 	return UpdatePatch
 }
 
-// typeOfChange calls no change a patch whose size is unknown, because programs may merge patches.
+// typeOfChange calls no change a patch whose size is unknown, because teams review patches least.
 func typeOfChange(change candorv1alpha1.ImageChange) UpdateType {
 	from := seriesOfImage(change.From)
 	to := seriesOfImage(change.To)

@@ -4,8 +4,6 @@
 package judgment
 
 import (
-	"slices"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
@@ -37,15 +35,14 @@ func (r *Row) mayChangeMore() bool {
 	return r.record.Ownership() != candorv1alpha1.OwnPullRequest && JudgedCommit(&r.record) == ""
 }
 
-// followsDecline reports whether a user has closed or reverted another update from the running version. Closing a major update is the usual
-// way to postpone it, and is no objection to a fix.
+// followsDecline reports whether a user has closed, reverted or rolled back another update from the running version.
 func (r *Row) followsDecline() bool {
-	return slices.ContainsFunc(r.record.DeclinedTags, func(version string) bool {
-		return !imageupdate.IsOtherMajor(r.Update, version) || imageupdate.FindDecline(&r.record, version).Reverted
-	})
+	_, isDeclined := imageupdate.FindObjectingDecline(r.Update, &r.record, r.Other.Version)
+	isRolledBack := r.record.URL != "" && imageupdate.FindLatestRollback(r.Update) != nil
+	return isDeclined || isRolledBack
 }
 
-// lacksEvidence reports whether a program must not merge the recorded pull request, even if the server has no conflict or failed check.
+// lacksEvidence reports whether the recorded pull request is not ready, even if the server has no conflict or failed check.
 func (r *Row) lacksEvidence() bool {
 	return r.mayChangeMore() || r.followsDecline() || r.record.Caveat == candorv1alpha1.CaveatRetitled || r.isUnconfirmed()
 }

@@ -8,9 +8,10 @@
 //	Note   puts the part that one ImageUpdate may know into its status
 //	Read   returns the stored part with its Rule, which has all that an output prints
 //
-// The absence of an objection is no evidence. Ready is one dated claim: the JudgedCommit, merged into the judged branch, deploys the
-// digests that a recent scan has found better. The imageupdate controller renews that claim in status.readiness, and a reader compares it
-// with its own clock, so a stopped manager leaves nothing ready. A person's objection to updating the value outranks the claim.
+// The absence of an objection is no evidence. Ready is advice to a person, and one dated claim: the JudgedCommit, merged into the
+// judged branch, deploys the digests that a recent scan has found better. The imageupdate controller renews that claim in
+// status.readiness, and a reader compares it with its own clock, so a stopped manager leaves nothing ready. A person's objection to
+// updating the value outranks the claim.
 //
 // To add an objection, add its name to the API and a rule to the table.
 package judgment

@@ -55,6 +55,9 @@ func urgent(u *update) {
 	candidate(u).Removed = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1}
 }
 func unconfirmed(u *update) { candidate(u).Unconfirmed = &candorv1alpha1.VulnerabilitySet{Total: 1} }
+func rolledBack(u *update) {
+	candidate(u).Rollback = &candorv1alpha1.WorkloadRollback{Workload: "Deployment/web"}
+}
 func unpublished(u *update) { *candidate(u) = imageupdate.Unpublished("1.2.0") }
 func withCRDs(u *update)    { u.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "widgets.example.com"} }
 func declined(u *update)    { u.Status.PullRequest.DeclinedTags = []string{"1.2.0"} }
@@ -128,6 +131,7 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		},
 		"NeedsCRDs":   {{withCRDs, young(1)}},
 		"TooNew":      {{young(1), declined}, {young(1), failed}, {young(1), obsolete}, {young(1), stored, unscanned}, {stored, young(1)}},
+		"RolledBack":  {{rolledBack, declined}, {rolledBack, fromCandor}, {rolledBack, unscanned}},
 		"Declined":    {{declined, tradeOff}, {declined, obsolete}},
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},

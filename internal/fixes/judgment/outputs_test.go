@@ -41,6 +41,20 @@ func caveat(c candorv1alpha1.Caveat) change {
 	return func(u *update) { u.Status.PullRequest.Caveat = c }
 }
 
+func wentBackFrom(tag string) change {
+	from := candorv1alpha1.Artifact{Repository: "library/web", Tag: tag}
+	return func(u *update) {
+		u.Spec.Rollbacks = []candorv1alpha1.WorkloadRollback{{Workload: "Deployment/web", Rollback: candorv1alpha1.Rollback{From: from}}}
+	}
+}
+
+func closed(version string) change {
+	return func(u *update) {
+		u.Status.PullRequest.DeclinedTags = []string{version}
+		u.Status.PullRequest.DeclinedPullRequests = []candorv1alpha1.DeclinedPullRequest{{Version: version, URL: "https://git.test/closed"}}
+	}
+}
+
 func beside(name string, changes ...change) change {
 	return func(u *update) { storeWith(u, newUpdate(name, changes...)) }
 }
@@ -96,6 +110,10 @@ func TestEachSituationHasItsStep(t *testing.T) {
 		{[]change{stored, grouped, caveat("ChecksFailed"), failedLint}, Review, "", "^Correct the failed checks of URL: lint"},
 		{[]change{stored, caveat("FromALaterVersion")}, Forbid, "", "^Do not merge URL, for the reason"},
 		{[]change{fromCandor, unconfirmed, stored}, Review, "", "^Review URL, and check in the publisher's release notes"},
+		{[]change{rolledBack, stored}, Review, "", "^Candor does not recommend URL, because Deployment/web went back"},
+		{[]change{wentBackFrom("1.0.1"), stored}, Review, "", "^Review URL before you merge it, because Deployment/web went back from web 1.0.1"},
+		{[]change{wentBackFrom("0.9.0"), stored}, Allow, "PullRequestOpen", "^Review and merge URL"},
+		{[]change{closed("1.1.0"), stored}, Review, "", "^Review URL before you merge it, .* closed https://git.test/closed for 1.1.0"},
 		{[]change{major, urgent, grouped, stored}, Review, "", "^Review the major update"},
 		{[]change{tradeOff, addsCVE, grouped, stored}, Review, "TradeOff", "^Review URL, which adds CVE-1 .*, merge it"},
 		{[]change{tradeOff, draft, stored}, Review, "TradeOff", "^Review URL.*mark the draft"},

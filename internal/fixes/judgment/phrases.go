@@ -70,6 +70,34 @@ func describeFailedChecks(r *Row) Phrase {
 	return Phrase{Before: "Correct the failed checks of", After: ":", Detail: r.record.Checks.Failed}
 }
 
+func describeRollback(r *Row) Phrase {
+	step := Phrase{Before: "Candor does not recommend", After: ", because", Detail: "a workload went back from that version"}
+	if imageupdate.IsRolledBack(r.Candidate) { // the stored judgment can outlast the rollback
+		step.Detail = imageupdate.DescribeRollback(r.Candidate.Rollback)
+	}
+	return step
+}
+
+func describeEarlierDecline(r *Row) Phrase {
+	d, isDeclined := imageupdate.FindObjectingDecline(r.Update, &r.record, r.Other.Version)
+	if !isDeclined {
+		rollback := imageupdate.FindLatestRollback(r.Update)
+		return Phrase{Before: "Review", After: " before you merge it, because", Detail: imageupdate.DescribeRollback(rollback)}
+	}
+
+	return Phrase{
+		Before: "Review", After: " before you merge it, because a user has closed or reverted an earlier update",
+		Advice: imageupdate.DescribeEarlierDecline(d),
+	}
+}
+
+func describeRetitled(r *Row) Phrase {
+	if r.record.Title == "" {
+		return Phrase{Before: "Review", After: ", whose text a user may have edited"}
+	}
+	return Phrase{Before: "Review", After: ", whose text a user has edited"}
+}
+
 func describeTradeOff(r *Row) Phrase {
 	advice := "If you accept the added vulnerabilities, merge it."
 	if r.record.Draft {

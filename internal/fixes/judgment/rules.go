@@ -13,7 +13,7 @@ type Effect string
 
 // Effects of a Rule.
 const (
-	// Allow means that nothing speaks against a merge. A program may merge only if that is so after WithCaveat.
+	// Allow means that Candor sees nothing that speaks against a merge. A pull request is ready only if that is so after WithCaveat.
 	Allow Effect = "Allow"
 	// Review means that a person must decide, or correct something first.
 	Review Effect = "Review"
@@ -31,7 +31,7 @@ const ReasonOtherChanges = "OtherChanges"
 // ReasonUnconfirmed means that the scan of a pull request's image, or the check of its tag, is no longer recent.
 const ReasonUnconfirmed = "Unconfirmed"
 
-// ReasonEarlierDecline means that a user has closed or reverted another update of the same value in Git.
+// ReasonEarlierDecline means that a user has closed, reverted or rolled back another update of the same value in Git.
 const ReasonEarlierDecline = "EarlierDecline"
 
 // ForbidsMerge reports whether not even a person should merge the pull request now.
@@ -125,7 +125,7 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatOutdated, Forbid, phrase(doNotMerge, ", which no longer matches its scan")),
 	onCaveat(candorv1alpha1.CaveatRetargeted, Forbid, phrase(doNotMerge, ", whose base branch is not the one that Candor has judged")),
 	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it to decline this version")),
-	onCaveat(candorv1alpha1.CaveatRetitled, Review, phrase("Review", ", whose text a user has edited")),
+	onCaveat(candorv1alpha1.CaveatRetitled, Review, describeRetitled),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
 	{
 		Effect:  Forbid, // another version of Candor has stored a value that no other rule has
@@ -136,6 +136,14 @@ var rules = []Rule{
 		Effect: Wait, Reason: candorv1alpha1.ReasonNoProposal, // no rule above this one may advise a merge
 		applies: func(r *Row) bool { return r.isOutdated },
 		step:    phrase(doNotMerge, " before Candor has checked it again"),
+	},
+	{
+		Objection: candorv1alpha1.ObjectionRolledBack, Effect: Review, Reason: string(candorv1alpha1.ObjectionRolledBack),
+		applies: func(r *Row) bool { return imageupdate.IsRolledBack(r.Candidate) },
+		step:    describeRollback,
+		Fact:    "was rolled back",
+		Comment: "Candor does not recommend {update}, because a workload has run it, and has gone back.",
+		Closing: "a workload has run this version, and has gone back",
 	},
 	{
 		Objection: candorv1alpha1.ObjectionDeclined, Effect: Review, Reason: candorv1alpha1.ReasonPullRequestDeclined,
@@ -173,7 +181,7 @@ var rules = []Rule{
 	{
 		Effect: Review, Reason: ReasonEarlierDecline,
 		applies: (*Row).followsDecline,
-		step:    phrase("Review", " before you merge it, because a user has closed or reverted an earlier update"),
+		step:    describeEarlierDecline,
 	},
 	{
 		Effect:  Review,

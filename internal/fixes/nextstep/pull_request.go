@@ -8,6 +8,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
@@ -77,12 +78,13 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	}
 	step.PullRequest = pr.URL
 	step.IsExternal = pr.External
+	step.ChangesOtherEnvironments = ptr.Deref(pr.OtherEnvironments, true)
 	return step
 }
 
 var statesByEffect = map[judgment.Effect]State{judgment.Allow: Ready, judgment.Wait: Waiting}
 
-// stepOfJudgment is for an open pull request. Programs may merge whatever is Ready.
+// stepOfJudgment is for an open pull request.
 func stepOfJudgment(j *judgment.Row, lead Sentences) Step {
 	return Step{
 		State:  cmp.Or(statesByEffect[j.Effect], NeedsPerson),

@@ -36,7 +36,7 @@ const (
 	Blocked State = "Blocked"
 	// NeedsPerson means that a user has to make the change, or to decide about it.
 	NeedsPerson State = "NeedsPerson"
-	// Declined means that a user has closed or reverted the pull request, or that the policy ignores the image.
+	// Declined means that a user has closed, reverted or rolled back the update, or that the policy ignores the image.
 	Declined State = "Declined"
 )
 
@@ -77,6 +77,9 @@ type Step struct {
 	Obstacle *candorv1alpha1.Obstacle `json:"obstacle,omitempty"`
 	// Others lists the pull requests from users and other tools that have a verdict, but are not the step to take.
 	Others []OtherPullRequest `json:"otherPullRequests,omitempty"`
+
+	// ChangesOtherEnvironments is true if the PullRequest edits a file that other environments can use, or if Candor has not checked that.
+	ChangesOtherEnvironments bool `json:"otherEnvironments,omitempty"`
 
 	// Candidate is the proposal, the trade-off, the image that is too new, or the version that another tool's pull request sets. Summary
 	// describes it. Both can be unset.
@@ -188,6 +191,8 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	needsRestart := advice != nil && advice.Action == candorv1alpha1.AdviceRestart
 	isForbidden := advice != nil && judgment.RuleFor(u, offer).Effect == judgment.Forbid
 	switch {
+	case imageupdate.IsRolledBack(offer): // even if Git has the version, as after a rollback in Argo CD
+		return stepOfDecline(u, offer)
 	case pr.Declines(offer) && !isInGit:
 		return stepOfDecline(u, offer)
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
@@ -222,10 +227,11 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 func stepOfDecline(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Step {
 	pr := u.Status.PullRequest
 	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
+	decline := imageupdate.DeclineFor(pr, c)
 
 	var message Part
 	switch {
-	case imageupdate.DeclineFor(pr, c).URL != "":
+	case decline.URL != "", imageupdate.IsRolledBack(c):
 		message = quote(imageupdate.DescribeDecline(pr, c))
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		message = quote(condition.Message)
@@ -234,6 +240,9 @@ func stepOfDecline(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 	}
 
 	step := newStep(Declined, candorv1alpha1.ReasonPullRequestDeclined, message)
+	if decline.Version == "" {
+		step.Reason = string(candorv1alpha1.ObjectionRolledBack)
+	}
 	step.Candidate = c
 	return step
 }

@@ -14,6 +14,11 @@ import (
 // AwaitsRollout reports whether Git has a version that Candor has proposed, while the cluster still runs the vulnerable one.
 func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 	offer := imageupdate.WithLinkedOffer(u).Status.Offer()
+	isMergeUndone := isMerged(u) && imageupdate.IsRolledBack(imageupdate.FindVersion(u, u.Status.PullRequest.Tag))
+	if isMergeUndone || imageupdate.IsRolledBack(offer) {
+		return false
+	}
+
 	switch conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason {
 	case candorv1alpha1.ReasonPullRequestMerged, candorv1alpha1.ReasonRolloutPending:
 		// Once a chart's upgrade has begun, the release no longer yields the running image, so the offer is gone.

@@ -78,6 +78,7 @@ func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 	return slices.Concat(
 		describeChartEdit(s, u.Status.Origin),
 		describeFurtherAdvice(u, s),
+		describeEarlierRollback(u, s),
 		describeAge(s.Candidate),
 		describeLeft(s.Candidate),
 		describeBlindSpots(s.Candidate),
@@ -110,6 +111,16 @@ func describeFurtherAdvice(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 	default:
 		return say(RoleDetail, quote(advice.Message))
 	}
+}
+
+// describeEarlierRollback returns a warning for an update that follows a rollback. The judgment on a pull request has its own.
+func describeEarlierRollback(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
+	rollback := imageupdate.FindLatestRollback(u)
+	isStated := imageupdate.IsRolledBack(s.Candidate) || s.Reason == judgment.ReasonEarlierDecline
+	if rollback == nil || isStated || s.AwaitsRollout {
+		return nil
+	}
+	return say(RoleWarning, own("Review the update"), own(", because "), quote(imageupdate.DescribeRollback(rollback)), own("."))
 }
 
 // describeLeft returns a warning if c leaves an exploited or CRITICAL vulnerability.

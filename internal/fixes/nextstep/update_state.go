@@ -8,12 +8,17 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// SummarizeState returns u's status.state, given the reason of its Ready condition. Programs may merge on UpdatePullRequestOpen.
+// SummarizeState returns u's status.state, given the reason of its Ready condition.
 func SummarizeState(u *candorv1alpha1.ImageUpdate, reason string) candorv1alpha1.ImageUpdateState {
 	state := judgment.ReadState(u)
 	hasGain := HasPullRequest(u) && judgment.ReadRecorded(u).IsGain()
+	isIdleOffer := u.Status.Offer() != nil && !HasPullRequest(u)
 
 	switch {
+	case isIdleOffer && AwaitsRollout(u):
+		return candorv1alpha1.UpdateMerged
+	case isIdleOffer && u.Status.PullRequest.Declines(u.Status.Offer()):
+		return candorv1alpha1.UpdateDeclined
 	case u.Status.TradeOff != nil, hasGain && state == candorv1alpha1.UpdateTradeOff:
 		return candorv1alpha1.UpdateTradeOff
 	case hasGain && state == candorv1alpha1.UpdatePullRequestOpen:

@@ -28,3 +28,18 @@ func TestANewCommitMayBeAnUpdateUnlessTheTextIsAUsers(t *testing.T) {
 		NewWithT(t).Expect(MayBeUpdated(r, pull, forge.Commit{ID: "new"})).To(Equal(test.mayBeUpdated), name)
 	}
 }
+
+func TestATitleIsCandorsOnlyIfItsOwnCommitShowsIt(t *testing.T) {
+	const branch, title = "candor/web-1.0.5", "Update web to 1.0.5"
+	for name, test := range map[string]struct{ message, want string }{
+		"Candor's commit":         {CommitMessage(title, branch, nil), title},
+		"an update of the branch": {"Merge branch main", ""},
+	} {
+		pull := &forge.PullRequest{Title: "DO NOT MERGE: " + title, Body: ownerMarker("east")}
+		r := Record{Branch: branch}
+		for range 2 {
+			r = ObserveTarget(ObserveOpen(r, pull, forge.Commit{ID: "head", Message: test.message}, "west"), pull, "main")
+			NewWithT(t).Expect(r.Title).To(Equal(test.want), name)
+		}
+	}
+}

@@ -204,6 +204,9 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	case candorv1alpha1.CaveatRetargeted:
 		return "Candor has judged it only for the base branch " + fault.OneLine(f.Base.Name, maxBranch) + ".", ""
 	case candorv1alpha1.CaveatRetitled:
+		if f.Record.Title == "" {
+			return "Candor cannot confirm that it has its original title.", ""
+		}
 		return "It is not ready to merge without its original title.", ""
 	case candorv1alpha1.CaveatChecksUnreadable:
 		return f.describeUnreadableChecks(), ""

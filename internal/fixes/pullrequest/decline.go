@@ -120,13 +120,17 @@ func isAhead(u *candorv1alpha1.ImageUpdate, declined string) bool {
 	return slices.ContainsFunc(listCandidates(u), isDeclined) || imageupdate.ParseNewer(u, declined) == declined
 }
 
-// ListRollbacks returns the newer versions in the title of a merged pull request that are not declined yet. If that pull request has set
+// ListRollbacks returns the newer versions in the text of a merged pull request that are not declined yet. If that pull request has set
 // one of them where Git has the running version now, a user has rolled it back.
 func ListRollbacks(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest) []string {
 	if pull.State != forge.Merged {
 		return nil
 	}
-	versions := ListMentions(&forge.PullRequest{Title: pull.Title}, u)
+
+	versions := ListMentions(pull, u)
+	if len(versions) == 0 { // Candor's own pull requests count too
+		versions = ListMentions(&forge.PullRequest{Title: pull.Title}, u)
+	}
 	return slices.DeleteFunc(versions, func(version string) bool { return slices.Contains(r.DeclinedTags, version) })
 }
 

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/internal/fixes/forge"
 )
 
 func TestOneNamespaceCannotDisplaceTheDeclinesOfAnother(t *testing.T) {
@@ -38,4 +40,13 @@ func TestADeclineFollowsTheOriginToAnotherBranch(t *testing.T) {
 	g, r := NewWithT(t), Record{Repository: "example.com/a/b", RepositoryHash: "master", Number: 1, DeclinedTags: []string{"1.0.5"}}
 	g.Expect(InRepository(r, "main", "example.com/a/b")).To(Equal(Record{DeclinedTags: r.DeclinedTags}))
 	g.Expect(InRepository(r, "main", "example.com/a/c")).To(BeZero())
+}
+
+func TestAMergedPullRequestNamesItsVersionsInTheTitleOrTheDescription(t *testing.T) {
+	for name, pull := range map[string]*forge.PullRequest{
+		"a group":      {State: forge.Merged, Title: "Update all dependencies", Body: "| registry.test/web | `1.0.0` -> `1.0.1` |"},
+		"Candor's own": {State: forge.Merged, Title: "Update web to 1.0.1", Body: "Also consider web 2.0.0.\n" + ownerMarker("east")},
+	} {
+		NewWithT(t).Expect(ListRollbacks(newFacts("").Update, Record{}, pull)).To(ConsistOf("1.0.1"), name)
+	}
 }

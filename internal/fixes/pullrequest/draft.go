@@ -27,7 +27,8 @@ func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
 	return judgment.RuleFor(u, u.Status.Offer()).IsTradeOff()
 }
 
-// EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
+// EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs take PullRequestOpen
+// for a recommendation.
 func EventReason(u *candorv1alpha1.ImageUpdate, reason string) string {
 	if reason != candorv1alpha1.ReasonPullRequestOpen {
 		return reason

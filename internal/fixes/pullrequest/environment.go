@@ -11,6 +11,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -34,6 +35,25 @@ func Environment(found manifest.Result, root, siblings []render.Entry, cluster s
 		text += " (" + plain(cluster) + ")"
 	}
 	return text
+}
+
+// ChangesOtherEnvironments reports whether other environments can use a file of the edit. o can be nil.
+func ChangesOtherEnvironments(found manifest.Result, o *origin.Origin) bool {
+	return explainSharing(found, o) != ""
+}
+
+// explainSharing returns the reason why other environments can use a file of the edit, or an empty string.
+func explainSharing(found manifest.Result, o *origin.Origin) string {
+	switch {
+	case o != nil && o.SharedTemplate != "" && found.ChangesTemplate:
+		return "this pull request edits the template of ApplicationSet " + code(o.SharedTemplate)
+	case found.IsShared:
+		return "this pull request edits a file outside the origin's own directory"
+	case slices.ContainsFunc(found.Places, func(p manifest.Place) bool { return o.SharesThroughTemplate(p.File) }):
+		return "ApplicationSet " + code(o.SharedTemplate) + " can use the edited file for other Applications"
+	default:
+		return ""
+	}
 }
 
 // maxLine is the length of the longest line that commitlint's conventional rules allow in a commit message.

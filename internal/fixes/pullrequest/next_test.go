@@ -134,6 +134,8 @@ func declined(tag string) change {
 	return func(f *Facts) { f.Record.DeclinedTags = []string{tag} }
 }
 
+func rolledBack(f *Facts) { f.Update.Status.Proposal.Rollback = &candorv1alpha1.WorkloadRollback{} }
+
 func prefixed(prefix string) change {
 	return func(f *Facts) { f.Settings.Rules = &candorv1alpha1.FixRules{BranchPrefix: prefix} }
 }
@@ -187,6 +189,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("another's trade-off", "Propose", found, proposes("1.2.0", "TradeOff", 0)),
 			when("another's declined version", "FindReopened", found, proposes("1.2.0", "Better", 0), declined("1.2.0")),
 			when("a tag that was pushed again", "Report RestartRequired", yields(manifest.NotPinned)),
+			when("a rollback from the proposal", "Report PullRequestDeclined", found, rolledBack),
 			when("a trade-off", "Propose", found, tradeOff),
 			when("a trade-off without drafts", "Report DraftNotSupported", found, tradeOff, noDrafts),
 			when("no budget", "Report PullRequestLimitReached", unconnected, waits),
@@ -216,6 +219,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a better tag and no budget", "Keep PullRequestOpen Superseded", open, found, superseded, waits),
 			when("a better tag without an edit", "Keep PullRequestOpen Superseded", open, superseded, yields(manifest.NotEditable)),
 			when("a better tag after a user's commit", "Keep PullRequestLeftAlone Superseded", open, superseded, touched),
+			when("a rollback from its version", "Close", open, unchanged, rolledBack),
 			when("a rejection", "Close", open, otherTag, judged("Rejected")),
 			when("a rejection after a user's commit", "Keep PullRequestLeftAlone Rejected", open, withdrawn, judged("Rejected"), touched),
 			when("another digest after a user's commit", "Keep PullRequestLeftAlone Outdated", open, pushedAgain, touched),

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -194,25 +193,13 @@ func describeWorkloads(workloads []string) string {
 
 func (d Description) writeWarnings(b *strings.Builder) {
 	d.writeOthers(b)
-	switch {
-	case d.editsSharedTemplate():
-		fmt.Fprintf(b, "\n**Other environments can change too**, because this pull request edits the template of ApplicationSet %s.\n",
-			code(d.Origin.SharedTemplate))
-	case d.Edit.IsShared:
-		b.WriteString("\n**Other environments can change too**, because this pull request edits a file outside the origin's own directory.\n")
-	case slices.ContainsFunc(d.Edit.Places, func(p manifest.Place) bool { return d.Origin.SharesThroughTemplate(p.File) }):
-		fmt.Fprintf(b, "\n**Other environments can change too**, because ApplicationSet %s can use the edited file for other Applications.\n",
-			code(d.Origin.SharedTemplate))
+	if cause := explainSharing(d.Edit, d.Origin); cause != "" {
+		fmt.Fprintf(b, "\n**Other environments can change too**, because %s.\n", cause)
 	}
 	if o := d.Origin; o != nil && o.Git.Branch != "" && o.Git.Branch != d.Base {
 		fmt.Fprintf(b, "\nThe origin deploys the branch %s, so the change takes effect only when it reaches that branch.\n", code(o.Git.Branch))
 	}
 	d.writeRollout(b)
-}
-
-// editsSharedTemplate reports whether the edit changes an ApplicationSet that can generate other Applications too.
-func (d Description) editsSharedTemplate() bool {
-	return d.Origin != nil && d.Origin.SharedTemplate != "" && d.Edit.ChangesTemplate
 }
 
 // writeFooter ends a body.

@@ -143,7 +143,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	u.Status.State = nextstep.SummarizeState(u, result.Reason)
 
 	confirmsPullRequest := result.Reason == candorv1alpha1.ReasonProposed && u.Status.State == candorv1alpha1.UpdatePullRequestOpen
-	result.Silent = confirmsPullRequest || slices.Contains(silentReasons, result.Reason)
+	result.Silent = confirmsPullRequest || imageupdate.IsRolledBack(u.Status.Offer()) || slices.Contains(silentReasons, result.Reason)
 	return result
 }
 

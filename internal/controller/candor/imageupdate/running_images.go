@@ -69,6 +69,7 @@ func (r runningImages) propose(ctx context.Context, u *candorv1alpha1.ImageUpdat
 				return err
 			} else if report != nil {
 				c := candorv1alpha1.Candidate{Tag: tag, Digest: other.image.Digest, RunningIn: workload.String()}
+				c.Rollback = imageupdate.FindRollback(u.Spec.Rollbacks, u.Spec.Image, &c)
 				running.Candidates = append(running.Candidates, baseline.Judge(c, report))
 				break
 			}

@@ -44,6 +44,12 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 			return err
 		}
 	}
+
+	others, err := r.releases.listOthers(ctx, p.u)
+	if err != nil {
+		return err
+	}
+	imageupdate.ApplyRollbacks(p.u, others)
 	imageupdate.ApplyScope(p.u, p.settings.Scope)
 	p.settings.ApplyMinimumAge(&p.u.Status, r.Clock.Now())
 	return nil

@@ -93,7 +93,7 @@ func (c *check) findReopened(ctx context.Context) error {
 		if pull != nil && pullrequest.IsWorthAdopting(c.update, c.record, pull, declined) {
 			c.reopened = &pullrequest.Record{
 				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
-				Branch: pullrequest.NthBranch(first, n), PlaceHash: pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]), Verified: c.edit.IsVerified,
+				Branch: pullrequest.NthBranch(first, n), PlaceHash: pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]),
 				DeclinedPullRequests: pullrequest.ListDeclineLinks(c.record),
 			}
 			return nil

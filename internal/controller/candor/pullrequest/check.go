@@ -133,6 +133,7 @@ func (c *check) perform(ctx context.Context, step pullrequest.Decision) error {
 		return c.findReopened(ctx)
 	case pullrequest.Adopt:
 		c.record, c.reopened = *c.reopened, nil
+		c.recordReach()
 		c.recordBase()
 		return c.refresh(ctx)
 	case pullrequest.Decline:
@@ -181,10 +182,11 @@ func (c *check) connect(ctx context.Context) (err error) {
 	c.record = pullrequest.InRepository(c.record, c.git.RepositoryHash, c.git.Target.URL)
 	c.inheritDeclines()
 	needsRevision := c.isOwn() && pullrequest.HasOutdatedText(c.update, c.record)
+	lacksReach := c.record.IsOpen() && c.record.OtherEnvironments == nil // versions before 0.13.0 did not store it
 	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
 	c.base = &pullrequest.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
-		IsUnchanged: isSameSource && !needsRevision,
+		IsUnchanged: isSameSource && !needsRevision && !lacksReach,
 		IsIdle:      c.isPeriodic && (isSameSource || c.record.BaseCommit == ""),
 	}
 	return nil
@@ -210,7 +212,7 @@ func (c *check) search(ctx context.Context) error {
 		c.inheritDeclines()
 	}
 	if c.record.IsOpen() {
-		c.record.Verified = found.IsVerified
+		c.recordReach()
 	}
 	c.recordBase()
 	return nil

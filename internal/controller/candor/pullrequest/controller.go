@@ -129,6 +129,9 @@ func (in inputs) hash() string {
 	proposed := string(imageupdate.KindOf(in.update)) // after the first search for candidates, Candor looks for other pull requests
 	if p := pullrequest.Proposal(in.update); p != nil {
 		proposed = pullrequest.Identify(p) + string(p.Verdict) + p.Urgency.ExploitsHash // an exploit ends the wait for a group
+		if imageupdate.IsRolledBack(p) {
+			proposed += string(candorv1alpha1.ObjectionRolledBack)
+		}
 	} else if subject := pullrequest.Subject(in.update); subject != nil && subject.BeyondScope {
 		proposed += subject.Version() // it becomes the subject only after a check has stored the pull request that sets it
 	}

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -216,9 +217,17 @@ func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
 	c.record = pullrequest.Forget(c.record)
 	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
 	c.record.ScanHash = pullrequest.ScanHash(candidate)
-	c.record.Verified = c.edit.IsVerified
+	c.recordReach()
 	c.record.PlaceHash = pullrequest.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 	c.recordBase()
+}
+
+// recordReach records what the renderings have shown about the effect of the edit.
+func (c *check) recordReach() {
+	c.record.Verified = c.edit.IsVerified
+	if c.edit.Outcome == manifest.Found {
+		c.record.OtherEnvironments = new(pullrequest.ChangesOtherEnvironments(c.edit.Result, c.git.Target.Origin))
+	}
 }
 
 // readChecks does not fail if the credentials cannot read the checks, because that must not hold up a fix.

@@ -1,0 +1,108 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+)
+
+// Git has too many ways to go back for Candor to recognize them all, so the cluster is the witness of a rollback. The Finding records it,
+// because an ImageUpdate ends with its image.
+
+// maxRollbacks is the maximum length of an ImageUpdate's spec.rollbacks.
+const maxRollbacks = 16
+
+// listRollbacks returns the value for spec.rollbacks. It omits a version that the running one has overtaken.
+func listRollbacks(running candorv1alpha1.Artifact, group []*candorv1alpha1.Finding) []candorv1alpha1.WorkloadRollback {
+	var all []candorv1alpha1.WorkloadRollback
+	for _, f := range group {
+		for _, r := range f.Spec.Tracking.Rollbacks {
+			r.From.Tag = trivy.TagOf(r.From)
+			if isSameRepository(r.From, running) && !isNewerTag(running.Tag, r.From.Tag) {
+				all = append(all, candorv1alpha1.WorkloadRollback{Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Rollback: r})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b candorv1alpha1.WorkloadRollback) int { return b.Time.Compare(a.Time.Time) })
+
+	var distinct []candorv1alpha1.WorkloadRollback
+	for _, r := range all {
+		isListed := slices.ContainsFunc(distinct, func(listed candorv1alpha1.WorkloadRollback) bool { return listed.From == r.From })
+		if !isListed && len(distinct) < maxRollbacks {
+			distinct = append(distinct, r)
+		}
+	}
+	return distinct
+}
+
+func isSameRepository(a, b candorv1alpha1.Artifact) bool {
+	return a.Registry == b.Registry && a.Repository == b.Repository
+}
+
+// ApplyRollbacks sets the rollback field in u's candidates and its offer. others is as for ChooseFor, because a release goes back as a whole.
+func ApplyRollbacks(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) {
+	rollbacks := u.Spec.Rollbacks
+	for _, other := range others {
+		rollbacks = slices.Concat(rollbacks, other.Spec.Rollbacks)
+	}
+
+	for i := range u.Status.Candidates {
+		c := &u.Status.Candidates[i]
+		c.Rollback = FindRollback(rollbacks, u.Spec.Image, c)
+	}
+	if offer := u.Status.Offer(); offer != nil {
+		offer.Rollback = FindRollback(rollbacks, u.Spec.Image, offer)
+	}
+}
+
+// FindRollback returns the rollback from one of c's images, or nil. If the tag stays, a user has rolled back only one of its builds.
+func FindRollback(
+	rollbacks []candorv1alpha1.WorkloadRollback, running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate,
+) *candorv1alpha1.WorkloadRollback {
+	for _, r := range rollbacks {
+		for _, change := range Changes(running, *c) {
+			isSameBuild := r.From.Digest != "" && r.From.Digest == change.To.Digest
+			isSameVersion := IsVersioned(r.From.Tag) && r.From.Tag == change.To.Tag && change.To.Tag != change.From.Tag
+			if isSameRepository(r.From, change.From) && (isSameBuild || isSameVersion) {
+				return &r
+			}
+		}
+	}
+	return nil
+}
+
+// IsRolledBack reports whether a workload has gone back from c. c can be nil.
+func IsRolledBack(c *candorv1alpha1.Candidate) bool { return c != nil && c.Rollback != nil }
+
+// FindLatestRollback returns a rollback that makes any further update need a review, or nil. An image without a version counts only
+// while it is a candidate, because it can also be the older one.
+func FindLatestRollback(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.WorkloadRollback {
+	for _, r := range u.Spec.Rollbacks {
+		if isNewerTag(r.From.Tag, u.Spec.Image.Tag) {
+			return &r
+		}
+	}
+	for _, c := range u.Status.Candidates {
+		if c.Rollback != nil {
+			return c.Rollback
+		}
+	}
+	return nil
+}
+
+// DescribeRollback returns a clause such as "Deployment/web went back from web 1.0.1 on 2027-01-04".
+func DescribeRollback(r *candorv1alpha1.WorkloadRollback) string {
+	version := r.From.Tag
+	if !IsVersioned(version) {
+		version = cmp.Or(r.From.Digest, version)
+	}
+	return fmt.Sprintf("%s went back from %s %s on %s", r.Workload, path.Base(r.From.Repository), version, r.Time.UTC().Format(time.DateOnly))
+}
