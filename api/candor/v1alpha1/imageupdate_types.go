@@ -481,6 +481,11 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
 
+	// networkHash lets Candor detect that the manager has other allowed networks or mirrors. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	NetworkHash string `json:"networkHash,omitempty"`
+
 	// releaseHash lets Candor detect that the spec of a chart's release or source has changed. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -553,6 +558,10 @@ type CandidateScan struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
+
+	// renewal is true if the scan only repeats a week-old one for the proposal or the trade-off.
+	// +optional
+	Renewal bool `json:"renewal,omitempty"`
 
 	// startTime is the time when the scan started.
 	// +required

@@ -2762,6 +2762,12 @@ spec:
                     description: kind is Tags, Chart or None.
                     maxLength: 64
                     type: string
+                  networkHash:
+                    description: networkHash lets Candor detect that the manager has
+                      other allowed networks or mirrors. The format is internal to
+                      Candor.
+                    maxLength: 64
+                    type: string
                   newestChartVersion:
                     description: newestChartVersion is the newest version of the chart
                       that is not deprecated and supports the cluster. It can be the
@@ -2884,6 +2890,10 @@ spec:
                       started.
                     maxLength: 63
                     type: string
+                  renewal:
+                    description: renewal is true if the scan only repeats a week-old
+                      one for the proposal or the trade-off.
+                    type: boolean
                   requests:
                     description: requests identifies the images in a running scan
                       that needs no Jobs. The format is internal to Candor.

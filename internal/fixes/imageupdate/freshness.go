@@ -14,6 +14,8 @@ import (
 const (
 	// ProofLifetime is how long a scan supports a new pull request, and the age at which it is repeated for one that could be ready.
 	ProofLifetime = 24 * time.Hour
+	// RenewalAge is the age from which a step gives the date of its scan, and Candor repeats the scan of any other offer.
+	RenewalAge = 7 * 24 * time.Hour
 	// maxDeferral is the age at which a vulnerability without a fix outdates a scan too.
 	maxDeferral = 7 * 24 * time.Hour
 )
@@ -94,6 +96,25 @@ func ExpireVerdict(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, n
 	if listed := u.Status.Candidates[i]; listed.Verdict.IsGain() && ageOf(u, listed, now) >= ProofLifetime {
 		u.Status.Candidates[i] = WithoutVerdict(listed)
 	}
+}
+
+// FindRenewal returns the index of the candidate for u's offer if its scan is old enough to be repeated, and otherwise -1.
+func FindRenewal(u *candorv1alpha1.ImageUpdate, now time.Time) int {
+	offer := u.Status.Offer()
+	switch {
+	case offer == nil, !IsScanCurrent(u), ageOf(u, *offer, now) < RenewalAge:
+		return -1
+	case u.Status.PullRequest.Declines(offer): // no output recommends it
+		return -1
+	case u.Status.Scan.Renewal && now.Sub(u.Status.Scan.StartTime.Time) < ProofLifetime: // the last attempt has failed
+		return -1
+	}
+
+	i := IndexOf(u, offer)
+	if i < 0 || !u.Status.Candidates[i].Verdict.IsGain() {
+		return -1
+	}
+	return i
 }
 
 // IsRecheckRequested reports whether a pull request waits for a scan that confirms u's proposal.

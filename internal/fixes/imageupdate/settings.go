@@ -37,6 +37,8 @@ type Settings struct {
 	GitOpsRepo *candorv1alpha1.GitOpsRepo
 	// Cluster is nil for a SignalPolicy.
 	Cluster *candorv1alpha1.ClusterFixes
+	// NetworkHash identifies the manager's allowed networks and mirrors. Only the controller that searches sets it.
+	NetworkHash string
 
 	// hasReports is true if the policy's status shows reports from the Provider.
 	hasReports bool

@@ -29,6 +29,7 @@ func (s Step) Sentences(now time.Time) Sentences {
 		s.declinedFix,
 		s.describeOpen(),
 		s.notes,
+		s.describeScanDate(now),
 		s.cause,
 		s.later,
 		describeOthers(s.Others, s.Rival()),
@@ -57,6 +58,17 @@ func (s Step) describeWait(now time.Time) Sentences {
 		return nil
 	}
 	return say(RoleAction, own("The update waits at least until "+s.WaitUntil.Format(minuteLayout)+"."))
+}
+
+// describeScanDate returns a warning if the Candidate's scan is old. A vulnerability can have been published for that image since.
+func (s Step) describeScanDate(now time.Time) Sentences {
+	if s.Candidate == nil || s.Candidate.ScanTime.IsZero() || s.State == Declined {
+		return nil
+	}
+	if now.Sub(s.Candidate.ScanTime.Time) < imageupdate.RenewalAge {
+		return nil
+	}
+	return say(RoleWarning, own("The scan is from "+s.Candidate.ScanTime.UTC().Format(time.DateOnly)), own(", and misses later advisories."))
 }
 
 // describeOpen links the open pull request, unless the step already does.

@@ -6,6 +6,7 @@ package scan
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -60,6 +61,17 @@ func sharedNamespace(settings *imageupdate.Settings) string {
 // HoldsSlot reports whether u waits for reports. A scan that only compares earlier results takes no slot in the Queue.
 func HoldsSlot(u *candorv1alpha1.ImageUpdate) bool {
 	return imageupdate.IsScanRunning(u) && len(JobsOf(u))+len(u.Status.Scan.Requests) > 0
+}
+
+// IsWaiting reports whether u waits for its first search, for a slot in the Queue, or for a registry's limit.
+func IsWaiting(u *candorv1alpha1.ImageUpdate) bool {
+	if len(u.Spec.Containers) == 0 || imageupdate.IsScanRunning(u) {
+		return false
+	}
+
+	ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
+	isLimited := ready != nil && ready.Reason == candorv1alpha1.ReasonRegistryRateLimited
+	return isLimited || imageupdate.IsBeingScanned(u)
 }
 
 // HasCombinedJob reports whether a scan has all images in one Job, as those of earlier versions do.

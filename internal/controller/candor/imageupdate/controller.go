@@ -46,6 +46,8 @@ type Reconciler struct {
 	ClusterNamespace string
 	// Platforms lists the platforms that a candidate must keep.
 	Platforms imageupdate.Platforms
+	// NetworkHash changes with the manager's allowed networks and mirrors.
+	NetworkHash string
 	// Process identifies this run of the manager.
 	Process string
 
@@ -101,6 +103,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if settings.Provider != imageupdate.ProviderOf(u) || r.isStarting(settings.Provider) { // the spec follows the settings
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
+	settings.NetworkHash = r.NetworkHash
 	p := &progress{u: u, settings: settings}
 	for _, step := range []func(context.Context, *progress) error{
 		r.findOrigin,

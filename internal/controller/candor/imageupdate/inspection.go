@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -36,6 +37,8 @@ type inspector struct {
 	registries registries
 	platforms  imageupdate.Platforms
 	clock      clock.PassiveClock
+	// reservedPulls, if set, replaces the percentage that follows from an image's urgency.
+	reservedPulls int
 	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
 	obstacles *lru.LRUExpireCache
 }
@@ -139,7 +142,7 @@ func (in inspector) planInspections(u *candorv1alpha1.ImageUpdate, due []int, co
 		if i := slices.IndexFunc(inspections, func(i *inspection) bool { return i.repository == repository }); i >= 0 {
 			return inspections[i]
 		}
-		inspections = append(inspections, &inspection{repository: repository, reservedPulls: reserved})
+		inspections = append(inspections, &inspection{repository: repository, reservedPulls: cmp.Or(in.reservedPulls, reserved)})
 		return inspections[len(inspections)-1]
 	}
 	images := scan.Containers(u)

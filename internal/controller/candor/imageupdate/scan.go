@@ -81,8 +81,13 @@ func (s *scans) advance(
 		return lifecycle.SyncResult{}, false, err
 	}
 	if len(due) == 0 {
+		result, err := s.renewOffer(ctx, u, settings)
+		if err != nil || imageupdate.IsScanRunning(u) {
+			return result, false, err
+		}
+
 		s.slots.leave(u)
-		return lifecycle.SyncResult{PollAfter: pollAfter}, true, nil
+		return lifecycle.SyncResult{PollAfter: lifecycle.Earliest(pollAfter, result.PollAfter)}, true, nil
 	}
 	result, err := s.reserve(ctx, u, settings, due)
 	return result, false, err
@@ -235,6 +240,11 @@ func (s *scans) setVerdicts(
 		if err != nil {
 			return err
 		}
+		if offer := u.Status.Offer(); u.Status.Scan.Renewal && imageupdate.HasFailedScan(judged) && imageupdate.IsSame(&c, offer) {
+			u.Status.Candidates[i] = *offer.DeepCopy() // a failure is no other result, and the step keeps the old date
+			continue
+		}
+
 		u.Status.Candidates[i] = evidence.Annotate(judged)
 		if judged.Verdict == candorv1alpha1.VerdictUnknown {
 			s.retries.Schedule(u, judged, s.clock.Now())

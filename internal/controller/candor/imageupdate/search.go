@@ -147,7 +147,12 @@ func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 // isSearchRequested reports whether the settings or the retry annotation have changed since the most recent search.
 func isSearchRequested(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) bool {
 	last := u.Status.RegistryCheck
-	return last != nil && !strings.HasPrefix(last.InputsHash, hashSettings(u, settings))
+	if last == nil {
+		return false
+	}
+
+	hasOtherNetwork := last.NetworkHash != "" && last.NetworkHash != settings.NetworkHash // versions before 0.13.0 stored none
+	return hasOtherNetwork || !strings.HasPrefix(last.InputsHash, hashSettings(u, settings))
 }
 
 func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
@@ -170,12 +175,13 @@ func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 // isSearchDue reports whether the most recent search for candidates has expired, or had other inputs.
 func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
 	last := u.Status.RegistryCheck
-	return last == nil || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
+	return last == nil || isSearchRequested(u, settings) || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
 }
 
 func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *candorv1alpha1.RegistryCheck {
 	return &candorv1alpha1.RegistryCheck{
 		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(p.u, p.settings),
+		NetworkHash: p.settings.NetworkHash,
 	}
 }
 

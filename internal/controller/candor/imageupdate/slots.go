@@ -19,14 +19,19 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// indexScanning selects the ImageUpdates that wait for reports, by the namespace of their Jobs or by anyNamespace.
-const indexScanning, anyNamespace = "scanning", "*"
+// indexScanning selects the ImageUpdates that wait for reports, by the namespace of their Jobs or by anyNamespace. With
+// notStarted, it selects those that wait for a scan.
+const indexScanning, anyNamespace, notStarted = "scanning", "*", "-"
 
 func scanningKeys(o client.Object) []string {
-	if u := o.(*candorv1alpha1.ImageUpdate); scan.HoldsSlot(u) {
+	switch u := o.(*candorv1alpha1.ImageUpdate); {
+	case scan.HoldsSlot(u):
 		return []string{anyNamespace, scan.JobNamespace(u)}
+	case scan.IsWaiting(u):
+		return []string{notStarted}
+	default:
+		return nil
 	}
-	return nil
 }
 
 // slotRank is the rank in the work queue of an ImageUpdate that holds a slot, or whose turn has come. A scan takes several
@@ -110,6 +115,15 @@ func (s *scanSlots) wakeNext(ctx context.Context) {
 	for _, key := range s.queue.Next(scanning, s.clock.Now()) {
 		s.workers.wake(key)
 	}
+}
+
+// isAnyWaiting reports whether scan.IsWaiting holds for any ImageUpdate.
+func (s *scanSlots) isAnyWaiting(ctx context.Context) (bool, error) {
+	var list candorv1alpha1.ImageUpdateList
+	if err := s.client.List(ctx, &list, client.MatchingFields{indexScanning: notStarted}, client.Limit(1)); err != nil {
+		return false, fmt.Errorf("listing the waiting scans: %w", err)
+	}
+	return len(list.Items) > 0, nil
 }
 
 func (s *scanSlots) listScanning(ctx context.Context) ([]candorv1alpha1.ImageUpdate, error) {
