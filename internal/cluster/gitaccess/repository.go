@@ -106,7 +106,8 @@ func (s *Session) readHead(ctx context.Context) (string, error) {
 	return "", s.Explain("read branch "+s.Base, err)
 }
 
-// ConfirmHead returns an error if Head comes from another session and is no longer the latest commit. Call it before a write.
+// ConfirmHead returns an error if Head comes from another session and is no longer the latest commit. Call it before a write,
+// and before you blame the repository for a missing file.
 func (s *Session) ConfirmHead(ctx context.Context) error {
 	if !s.isHeadShared {
 		return nil

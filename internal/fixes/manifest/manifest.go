@@ -133,6 +133,11 @@ const (
 	InvalidPaths Outcome = "InvalidPaths"
 )
 
+// BlamesRepository reports whether the Outcome asks a user to correct a file or a path.
+func (o Outcome) BlamesRepository() bool {
+	return o == NotFound || o == NotRendered || o == InvalidPaths
+}
+
 // Result is the result of an experiment.
 type Result struct {
 	Outcome Outcome

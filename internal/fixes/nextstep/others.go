@@ -13,13 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// Reasons of the Steps for another tool's pull request.
-const (
-	// ReasonMajorUpdate means that only a major update removes the vulnerabilities.
-	ReasonMajorUpdate = string(candorv1alpha1.ObjectionMajorUpdate)
-	// ReasonOtherUpdate means that another update in the pull request is not ready to merge.
-	ReasonOtherUpdate = string(candorv1alpha1.ObjectionOtherUpdate)
-)
+// ReasonMajorUpdate means that only another tool's major update removes the vulnerabilities.
+const ReasonMajorUpdate = string(candorv1alpha1.ObjectionMajorUpdate)
 
 // OtherPullRequest is an open pull request from a user or another tool that is not the step to take.
 type OtherPullRequest struct {

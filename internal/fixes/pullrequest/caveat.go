@@ -88,6 +88,14 @@ func (f Facts) isSupported() bool {
 	return f.isUnjudged() || ptr.Deref(f.own(), candorv1alpha1.Candidate{}).Verdict.IsGain()
 }
 
+// describeLostSupport returns the message of the scan that no longer finds the recorded pull request's image better, or an empty string.
+func (f Facts) describeLostSupport() string {
+	if f.own() == nil || f.isSupported() {
+		return ""
+	}
+	return f.own().Message
+}
+
 func (f Facts) isSuperseded() bool {
 	proposal := f.proposal()
 	switch {

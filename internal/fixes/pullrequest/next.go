@@ -120,6 +120,8 @@ type Decision struct {
 	Action Action
 	// Cause completes the sentence "Candor closed this pull request, because".
 	Cause string
+	// Verdict is set for Close if a later scan contradicts the description. It can name vulnerabilities.
+	Verdict string
 	// Caveat is the argument of Keep. It can be empty.
 	Caveat candorv1alpha1.Caveat
 	// Result is set if the action ends the check.
@@ -214,7 +216,9 @@ func (f Facts) nextForOpen() Decision {
 	case f.own() != nil && imageupdate.IsUnavailable(*f.own()):
 		return f.write(Close, "the registry refuses the image, or no longer has it")
 	case f.proposal() == nil, !f.isSupported():
-		return f.write(Close, "a scan no longer supports the update")
+		step := f.write(Close, "a scan no longer supports the update")
+		step.Verdict = f.describeLostSupport()
+		return step
 	case f.Base.Refusal != nil:
 		return postpone(f.Base.Refusal)
 	case f.isSuperseded():

@@ -75,6 +75,10 @@ func (f Facts) reportRecord() Decision {
 		}}
 	}
 
+	if verdict := f.describeLostSupport(); f.Record.State == candorv1alpha1.PullRequestClosed && verdict != "" {
+		ending.text = "was closed, because a scan no longer supports the update. " + verdict
+	}
+
 	step := f.report(ending.reason, "Pull request "+f.Record.URL+" "+ending.text)
 	step.Result.IsProvisional = true
 	return step

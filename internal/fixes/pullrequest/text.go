@@ -252,6 +252,20 @@ func ClosedBody(body, cause string, now time.Time) string {
 	return fmt.Sprintf("%s\n\n**Candor closed this pull request at %s, because %s.**\n\n%s", closedPrefix, now.UTC().Format(time.RFC3339), cause, body)
 }
 
+// markerLine matches the lines by which Candor recognizes its own descriptions.
+var markerLine = regexp.MustCompile(`(?m)^<!-- candor .* -->`)
+
+// RetractedBody returns a body that has a later scan's verdict instead of the recommendation. A reader could otherwise apply the change by hand.
+func RetractedBody(body, verdict string, omitVulnerabilities bool) string {
+	text := "Do not apply this change."
+	if !omitVulnerabilities {
+		text += " " + code(verdict)
+	}
+
+	own, appended := splitBody(body)
+	return strings.Join(append([]string{text}, markerLine.FindAllString(own, -1)...), "\n\n") + appended
+}
+
 // IsClosedBody reports whether a body is the result of ClosedBody.
 func IsClosedBody(body string) bool { return strings.HasPrefix(body, closedPrefix) }
 

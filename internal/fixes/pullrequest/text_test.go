@@ -89,3 +89,24 @@ func TestOnlyAChangeToCandorsOwnTextIsAnEdit(t *testing.T) {
 		NewWithT(t).Expect(ObserveOpen(opened, &pull, head, "me").LeftAlone).To(Equal(want), "%+v", pull)
 	}
 }
+
+func TestARejectedPullRequestNamesTheCauseInsteadOfItsGain(t *testing.T) {
+	g := NewWithT(t)
+	f := newFacts("Open")
+	open(&f)
+	tradeOff(&f)
+	body := Body(Description{Update: f.Update, Owner: "east"}) + "\n\nA bot's note"
+
+	f.Update.Status.SetOffer(nil)
+	judged("Rejected")(&f)
+	f.Update.Status.Candidates[0].Message = "1.0.5 adds CVE-2099-1."
+	step := Next(f)
+
+	retracted := RetractedBody(body, step.Verdict, false)
+	g.Expect(retracted).To(And(ContainSubstring("CVE-2099-1"), Not(ContainSubstring("removes")), HaveSuffix("A bot's note")))
+	g.Expect(IsOwnBody(retracted, "east") && isTradeOffBody(retracted)).To(BeTrue(), "the markers must stay")
+	g.Expect(RetractedBody(body, step.Verdict, true)).NotTo(ContainSubstring("CVE-2099-1"))
+
+	f.Record.State = "Closed"
+	g.Expect(f.reportRecord().Result.Message).To(ContainSubstring("CVE-2099-1"))
+}

@@ -49,13 +49,18 @@ func TestAPullRequestIsReadyOnlyWhileItChangesNothingElse(t *testing.T) {
 		f.settle(poll, db)
 		f.expectReview(db)
 
-		f.editStatus(db, func() { db.Status.PullRequest = nil }) // as after a restore
-		f.settle(poll, db)
-		f.expectReview(db)
-
 		f.git.Commit(db.Status.PullRequest.Branch, map[string]string{"web.yaml": files["web.yaml"]})
 		f.settle(poll, db)
 		f.expectReady(db, 1)
+
+		f.git.Commit(db.Status.PullRequest.Branch, map[string]string{"web.yaml": deployment("web", "web:6.6.6")})
+		f.editStatus(db, func() { db.Status.PullRequest = nil }) // as after a restore
+		f.settle(poll, db)
+		if isExternal {
+			f.expectReview(db)
+		} else { // no commit of Candor's shows the original title any more
+			f.Expect(nextstep.Of(db)).To(And(HaveField("State", nextstep.NeedsPerson), HaveField("Reason", "Retitled")))
+		}
 	}
 }
 

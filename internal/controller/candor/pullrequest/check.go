@@ -143,9 +143,9 @@ func (c *check) perform(ctx context.Context, step pullrequest.Decision) error {
 	case pullrequest.Revise:
 		return c.revise(ctx)
 	case pullrequest.Close:
-		return c.close(ctx, step.Cause)
+		return c.close(ctx, step)
 	case pullrequest.Replace:
-		return c.replace(ctx, step.Cause)
+		return c.replace(ctx, step)
 	case pullrequest.Keep:
 		c.record.Caveat = step.Caveat
 		return c.annotate(ctx, step.Result)
@@ -197,6 +197,11 @@ func (c *check) search(ctx context.Context) error {
 	found, err := c.findEdit(ctx, c.git.InTarget(pullrequest.NewQuery(c.update, c.git.Target.Repo)))
 	if err != nil {
 		return err
+	}
+	if found.Outcome.BlamesRepository() { // a commit that the deployer has already seen may have added the application
+		if err := c.git.ConfirmHead(ctx); err != nil {
+			return err
+		}
 	}
 	if err := c.storeCoupling(ctx, found.Result); err != nil {
 		return err

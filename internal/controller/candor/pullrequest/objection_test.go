@@ -97,7 +97,7 @@ func TestAGroupWaitsForTheVerdictOnEachImage(t *testing.T) {
 	web, db := f.addSearched("shop", "web", better("1.0.5", 0)), f.addSearched("shop", "db")
 	f.expect(db, 0, "NoProposal")
 	f.expect(web, 0, "PullRequestOpen")
-	f.Expect(nextstep.Of(web).Reason).To(Equal(nextstep.ReasonOtherUpdate))
+	f.Expect(nextstep.Of(web).Reason).To(Equal("OtherUpdate"))
 	f.expectComments(1)
 
 	unjudged := db.DeepCopy()

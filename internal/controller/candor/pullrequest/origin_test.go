@@ -20,10 +20,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
@@ -448,4 +450,32 @@ func TestAChartVersionThatAnotherReleaseUsesIsNotEdited(t *testing.T) {
 	})
 	f.Expect(f.expect(u, 0, "ChartVersionNotEditable")).To(And(ContainSubstring("a HelmRelease in another namespace"), Not(MatchRegexp("payroll|salaries"))))
 	f.Expect(f.renderer.Count()).To(BeZero())
+}
+
+func TestAnOlderCommitIsNotBlamedForAMissingApplication(t *testing.T) {
+	f := newClusterFixture(t)
+	f.running = f.newReconciler()
+	f.expect(f.deploy("east", "./apps/east"), 0, "PullRequestOpen")
+
+	f.git.Commit("main", map[string]string{"apps/cart/kustomization.yaml": overlay("cart")})
+	u := f.deploy("cart", "./apps/cart")
+	_, err := f.running.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)})
+	f.Expect(err).To(MatchError(ContainSubstring("base branch changed")), "the queue retries an error at once")
+	f.expect(u, 0, "PullRequestOpen")
+}
+
+func TestAStepSaysWhetherItsPullRequestCanChangeOtherEnvironments(t *testing.T) {
+	f := newClusterFixture(t)
+	f.git.Commit("main", map[string]string{"apps/west/kustomization.yaml": "namespace: west\nresources: [../base]\n"})
+
+	for namespace, want := range map[string]bool{"east": false, "west": true} {
+		u := f.deploy(namespace, "./apps/"+namespace)
+		f.expect(u, 0, "PullRequestOpen")
+		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(Equal(want), namespace)
+
+		f.editStatus(u, func() { u.Status.PullRequest.OtherEnvironments = nil }) // as version 0.12.0 stored it
+		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(BeTrue(), namespace)
+		f.expect(u, poll, "PullRequestOpen")
+		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(Equal(want), namespace)
+	}
 }

@@ -41,7 +41,7 @@ func (c *check) revise(ctx context.Context) error {
 }
 
 // close closes the open pull request, unless a user has requested changes or made it a draft. The next one would lack that objection.
-func (c *check) close(ctx context.Context, cause string) error {
+func (c *check) close(ctx context.Context, step pullrequest.Decision) error {
 	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
 	}
@@ -54,20 +54,25 @@ func (c *check) close(ctx context.Context, cause string) error {
 		return nil
 	}
 
-	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, pullrequest.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
+	body := c.pull.Body
+	if step.Verdict != "" {
+		body = pullrequest.RetractedBody(body, step.Verdict, c.git.Target.Repo.OmitVulnerabilities)
+	}
+
+	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, pullrequest.ClosedBody(body, step.Cause, c.Clock.Now()))
 	if err != nil {
 		return c.git.Explain("close the pull request", err)
 	}
-	c.log(ctx).Info("Closed a pull request", "url", withoutSecrets(c.record.URL), "cause", cause)
+	c.log(ctx).Info("Closed a pull request", "url", withoutSecrets(c.record.URL), "cause", step.Cause)
 	return c.observe(ctx, pull)
 }
 
 // replace closes the open pull request once the next one has its budget. Otherwise, it sets c.wait.
-func (c *check) replace(ctx context.Context, cause string) error {
+func (c *check) replace(ctx context.Context, step pullrequest.Decision) error {
 	if err := c.reserveReplacement(ctx); err != nil || c.wait != nil {
 		return err
 	}
-	err := c.close(ctx, cause)
+	err := c.close(ctx, step)
 	if hasReason(err, candorv1alpha1.ReasonGitRefused) {
 		return cmp.Or(c.cancelReservation(ctx), err)
 	}
