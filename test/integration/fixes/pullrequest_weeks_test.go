@@ -4,6 +4,7 @@
 package fixes_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -46,14 +47,23 @@ type build struct {
 	scannedIDs []string
 }
 
-// service is a workload, and what its publisher and its team have done.
-type service struct {
-	team
+// product is what a publisher has pushed.
+type product struct {
 	image string
 	// tags has the image to which each tag refers now, and releases lists the tags, oldest first.
 	tags     map[string]*build
 	releases []string
-	running  *build
+}
+
+// service is a workload, and what its team has done.
+type service struct {
+	team
+	*product
+	// manifest is the file that has the image. overlay is the kustomization that can override its tag, or empty.
+	manifest, overlay string
+	running           *build
+	// takenBack holds the tags that have run, and that a person has replaced with an earlier one.
+	takenBack sets.Set[string]
 	// beforeMerge is the tag that the job's last merge has replaced, or empty.
 	beforeMerge string
 	// objection is what a person has done against the updates. It ends when a person sets a version.
@@ -66,7 +76,9 @@ type weeks struct {
 	random   *rand.Rand
 	git      *gitserver.Server
 	services []*service
-	builds   map[string]*build
+	// staging and production take their tag from one base.
+	staging, production *service
+	builds              map[string]*build
 	// scannedJobs holds the Jobs that the scanner has seen.
 	scannedJobs   sets.Set[types.UID]
 	isScannerDown bool
@@ -94,13 +106,20 @@ func startWeeks(ctx context.Context, seed uint64) *weeks {
 	Expect(os.WriteFile(filepath.Join(options.ExploitData.Dir, catalogFile), []byte(catalog), 0o600)).To(Succeed())
 
 	for _, name := range []string{"cart", "search", "mail"} {
-		s := &service{team: w.join(ctx), image: name, tags: map[string]*build{}}
+		s := &service{team: w.join(ctx), product: newProduct(name), manifest: name + "/app.yaml", takenBack: sets.New[string]()}
 		s.running = w.publish(s)
 		s.deployWithArgo(ctx, w.git, s.running.Artifact)
 		w.services = append(w.services, s)
 	}
+	w.startEnvironments(ctx)
 	w.applySetup(ctx, w.git, setupFile)
 	return w
+}
+
+func newProduct(image string) *product { return &product{image: image, tags: map[string]*build{}} }
+
+func (w *weeks) listWorkloads() []*service {
+	return append(slices.Clip(w.services), w.staging, w.production)
 }
 
 // pushBuild gives each image the same old build date, so that only the minimum age of new tags holds up a merge.
@@ -130,17 +149,22 @@ func (w *weeks) disclose(affected ...*build) {
 func (w *weeks) discloseAndFix(ctx context.Context, s *service) {
 	w.disclose(slices.Collect(maps.Values(s.tags))...)
 	w.publish(s)
-	s.run(ctx, s.image, s.running.Artifact)
+	for _, user := range w.listWorkloads() {
+		if user.product == s.product {
+			user.run(ctx, user.image, user.running.Artifact)
+		}
+	}
 }
 
+// lastTag matches the end of a manifest, and of an overlay that sets a tag.
+var lastTag = regexp.MustCompile(`1\.0\.\d+\n$`)
+
 func (w *weeks) tagIn(branch string, s *service) string {
-	manifest := strings.TrimSpace(w.git.File(branch, s.image+"/app.yaml"))
-	return manifest[strings.LastIndex(manifest, ":")+1:]
+	return strings.TrimSpace(cmp.Or(lastTag.FindString(w.git.File(branch, s.overlay)), lastTag.FindString(w.git.File(branch, s.manifest))))
 }
 
 func (w *weeks) setTag(s *service, tag string) {
-	file := s.image + "/app.yaml"
-	w.git.Commit("main", map[string]string{file: strings.Replace(w.git.File("main", file), ":"+w.tagIn("main", s)+"\n", ":"+tag+"\n", 1)})
+	w.git.Commit("main", map[string]string{s.manifest: lastTag.ReplaceAllString(w.git.File("main", s.manifest), tag+"\n")})
 	s.beforeMerge = ""
 }
 
@@ -175,6 +199,10 @@ func (w *weeks) listEvents(ctx context.Context, s *service) map[string]func() {
 	if s.beforeMerge != "" {
 		object("revert", func() { w.setTag(s, s.beforeMerge) })
 	}
+	events["own commit and rollback"] = func() {
+		s.objection = "rollback"
+		w.tryAndGoBack(ctx, s, func(earlier string) { w.setTag(s, earlier) })
+	}
 	for _, p := range w.listOpen(s) {
 		tag := w.tagIn(p.Branch, s)
 		events["backdoor"] = func() { w.disclose(s.tags[tag]) }
@@ -206,10 +234,15 @@ func (w *weeks) play(events map[string]func()) {
 }
 
 func (w *weeks) deploy(ctx context.Context) {
-	for _, s := range w.services {
+	for _, s := range w.listWorkloads() {
 		tag := w.tagIn("main", s)
 		if tag == s.running.Tag {
 			continue
+		}
+
+		s.takenBack.Delete(tag)
+		if slices.Index(s.releases, tag) < slices.Index(s.releases, s.running.Tag) {
+			s.takenBack.Insert(s.running.Tag)
 		}
 
 		s.running = s.tags[tag]
@@ -264,7 +297,7 @@ func (w *weeks) runJob(ctx context.Context) {
 		w.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = "success" })
 	}
 	before := map[*service]string{}
-	for _, s := range w.services {
+	for _, s := range w.listWorkloads() {
 		before[s] = w.tagIn("main", s)
 	}
 
@@ -273,6 +306,8 @@ func (w *weeks) runJob(ctx context.Context) {
 	Expect(err).NotTo(HaveOccurred())
 	rows := readyUntil.ReplaceAllString(runPlugin(ctx, "updates", "-A", "-o", "json"), `"readyUntil": `+string(later))
 
+	w.verifyAdvice(ctx, rows)
+
 	script := exec.CommandContext(ctx, "bash", "../../../config/samples/merge-exploit-fixes.sh", "github", w.git.URL+"/shop/deploy")
 	script.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + gitserver.Token, "ALLOW_NEW=true"}
 	script.Stdin = strings.NewReader(rows)
@@ -280,7 +315,8 @@ func (w *weeks) runJob(ctx context.Context) {
 	GinkgoWriter.Printf("%s %s", clock.Now().Format(time.DateTime), output)
 
 	Expect(w.git.PullRequests()).NotTo(ContainElement(And(HaveField("State", "merged"), HaveField("Base", Not(Equal("main"))))))
-	for _, s := range w.services {
+	Expect(w.tagIn("main", w.staging)).To(Equal(before[w.staging]), "the job has changed a base that two environments share")
+	for _, s := range w.listWorkloads() {
 		if tag := w.tagIn("main", s); tag != before[s] {
 			w.verifyMerge(s, s.tags[tag])
 			s.beforeMerge = before[s]
@@ -352,7 +388,7 @@ func (w *weeks) verifyProgress(ctx context.Context) {
 	}
 }
 
-var _ = DescribeTable("The job merges all fixes, on current evidence and against no person", Label("scenario"), func(ctx SpecContext, seed int) {
+var _ = DescribeTable("The job merges fixes on current evidence, and no advice overrules a person", Label("scenario"), func(ctx SpecContext, seed int) {
 	needs.Program(GinkgoTB(), "jq")
 	needs.Program(GinkgoTB(), "curl")
 	w := startWeeks(ctx, uint64(seed))
@@ -361,6 +397,7 @@ var _ = DescribeTable("The job merges all fixes, on current evidence and against
 	for range 2 {
 		w.verifyProgress(ctx)
 		w.playOutage(ctx)
+		w.playEnvironments(ctx)
 
 		for range 12 {
 			s := w.services[w.random.IntN(len(w.services))]
@@ -378,6 +415,7 @@ var _ = DescribeTable("The job merges all fixes, on current evidence and against
 	w.verifyProgress(ctx)
 
 	AddReportEntry("events", w.counts)
+	Expect(w.counts).To(And(HaveKey("own commit and rollback"), HaveKey("advice after a rollback")))
 	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
 }, Entry("with the seed 1", 1), Entry("with the seed 2", Label("long"), 2))
 
