@@ -107,5 +107,5 @@ func TestAnOpenFindingDoesNotHideAFix(t *testing.T) {
 
 	out, messages = s.run(t, "fix", "deployment/web", "-n=team-a")
 	g.Expect(out).To(ContainSubstring("Fixed at 2026-12-01 11:00 UTC by proxy:2: " + xz + "."))
-	g.Expect(messages).To(ContainSubstring(fixingImage))
+	g.Expect(messages).To(And(ContainSubstring(fixingImage), ContainSubstring(sidecar.Spec.ObservedReason)))
 }

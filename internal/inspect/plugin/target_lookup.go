@@ -175,14 +175,29 @@ func (t target) explainAbsence(ctx context.Context, s *source, argument string) 
 
 	absence := fmt.Sprintf("%s is neither a Finding nor a workload with Findings in %s", argument, describeNamespace(s.namespace))
 	if s.namespace != metav1.NamespaceAll {
-		elsewhere, err := t.find(ctx, &source{client: s.client})
-		if err != nil {
-			absence += "; to select another namespace, use -n"
-		} else if len(elsewhere) > 0 {
-			absence += "; select the namespace of " + triage.FormatNames(listWorkloads(elsewhere)) + " with -n"
-		}
+		absence += t.suggestNamespace(ctx, s)
 	}
 	return fmt.Errorf("%s; to check whether it is scanned, run: kubectl candor coverage %s", absence, scope)
+}
+
+// suggestNamespace returns a clause with the flag that finds the target, or an empty string if no namespace has it.
+func (t target) suggestNamespace(ctx context.Context, s *source) string {
+	elsewhere, err := t.find(ctx, &source{client: s.client})
+	var namespaces []string
+	for _, f := range elsewhere {
+		namespaces = triage.AddName(namespaces, f.Namespace)
+	}
+
+	switch {
+	case err != nil:
+		return "; if it is in another namespace, use -n"
+	case len(namespaces) == 0:
+		return ""
+	case len(namespaces) == 1:
+		return fmt.Sprintf("; for the one in namespace %s, use -n %[1]s", namespaces[0])
+	default:
+		return "; for one of those in the namespaces " + triage.FormatNames(namespaces) + ", use -n"
+	}
 }
 
 // findOwner returns the Findings of the nearest controller that has any. It returns none if the resources cannot be read.

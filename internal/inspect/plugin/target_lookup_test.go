@@ -58,7 +58,7 @@ func TestAMissingTargetNamesWhatToTypeInstead(t *testing.T) {
 	for typed, want := range map[string]string{
 		"fix " + xz:                "kubectl candor cve " + xz + " -A",
 		"fix " + xz + " -n=team-a": "kubectl candor cve " + xz + " -n team-a",
-		"fix deployment/web":       "team-a/Deployment/web with -n",
+		"fix deployment/web":       "use -n team-a",
 		"fix api -A":               "kubectl candor coverage -A",
 		"fix db -n=team-a":         "team-a/Deployment/db, team-a/StatefulSet/db",
 		"fix web api":              "name one Finding or workload",

@@ -209,6 +209,11 @@ func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) er
 		})
 	}
 	err := printTableWithNotes(cmd.OutOrStdout(), withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
+	for _, u := range updates {
+		if text := u.DescribeMissingProof(); text != "" {
+			printLine(fitTerminal(cmd.ErrOrStderr()), "%s", withCluster(u.Cluster, text))
+		}
+	}
 	if shortened != nil {
 		printLine(cmd.ErrOrStderr(), "A step that ends with … has more to it. For the first such step, run: kubectl candor fix %s -n %s",
 			shortened.Name, shortened.Namespace)

@@ -25,6 +25,9 @@ func TestUpdatesShowsTheNextStepOfEachImage(t *testing.T) {
 		"api": {Wait: &candorv1alpha1.PullRequestWait{Reason: candorv1alpha1.WaitBudget, ResetTime: metav1.NewTime(noon.Add(time.Hour))}},
 	} {
 		f := newFinding(name, "HIGH")
+		if name == "web" {
+			f.Spec.ObservedReason = "Candor awaits a scan."
+		}
 		u := &candorv1alpha1.ImageUpdate{ObjectMeta: f.ObjectMeta}
 		u.Spec.Image = candorv1alpha1.Artifact{Repository: "shop/" + name, Tag: "1.0"}
 		u.Spec.Containers, u.Status.PullRequest = []candorv1alpha1.AffectedContainer{{Finding: name}}, &pr
@@ -39,7 +42,8 @@ func TestUpdatesShowsTheNextStepOfEachImage(t *testing.T) {
 		s.put(t, load.Findings, &f)
 		s.put(t, load.Updates, u)
 	}
-	table, _ := s.run(t, "updates", "-A")
+	table, notes := s.run(t, "updates", "-A")
+	g.Expect(notes).To(HavePrefix("team-a/Deployment/web: Candor awaits a scan.\n"))
 	g.Expect(table).To(Equal(`SEVERITY          NAMESPACE   UPDATE          REMOVES      STATE          NEXT STEP
 HIGH, exploited   team-a      web 1.0 → 1.1   2 (2 high)   ReadyToMerge   Merge ` + pullRequestURL + `.
 HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        No budget until 2026-12-01T13:00:00Z.

@@ -208,6 +208,9 @@ func (p *Planner) readReports(ctx context.Context, f *candorv1alpha1.Finding) (v
 		return view, nil, err
 	}
 	switch {
+	case view.Report == nil && f.Spec.ObservedReason != "":
+		// The reason can say that the report is missing because a new image awaits its scan.
+		warnings = append(warnings, fmt.Sprintf("No usable %s was found. %s", reportType.Kind.Kind, f.Spec.ObservedReason))
 	case view.Report == nil:
 		warnings = append(warnings, fmt.Sprintf("No usable %s was found.", reportType.Kind.Kind))
 	case view.Gap != nil:

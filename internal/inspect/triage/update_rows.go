@@ -258,6 +258,17 @@ func rateOpenIDs(f *candorv1alpha1.Finding, now time.Time) iter.Seq2[string, urg
 	}
 }
 
+// DescribeMissingProof returns why the reports no longer confirm one of the row's Findings, or an empty string. Between a rollout and its
+// scan, the step still asks for the update, and only the Finding shows that the container runs another image.
+func (r *UpdateRow) DescribeMissingProof() string {
+	for _, f := range r.Findings {
+		if f.Spec.ObservedReason != "" {
+			return fmt.Sprintf("%s/%s/%s: %s", f.Namespace, f.Spec.Source.Kind, f.Spec.Source.Name, f.Spec.ObservedReason)
+		}
+	}
+	return ""
+}
+
 // Title returns a text such as "nginx 1.27.1 → 1.27.5" or "chart store 1.0.0".
 func (r *UpdateRow) Title() string {
 	name := path.Base(r.Image)
