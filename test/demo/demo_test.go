@@ -74,7 +74,7 @@ func expectStory(g *WithT, output string) {
 	for _, name := range workloads {
 		g.Expect(steps[5]).To(MatchRegexp(`apps/%s.yaml\n  - +image: \S+/nginx:1\.27\.1\n  \+ +image: \S+/nginx:1\.27\.5\n`, name))
 	}
-	g.Expect(steps[6]).To(And(MatchRegexp(`(?m)^Event .* Resolved: `), MatchRegexp(`Fixed +13 +`+newCVE)))
+	g.Expect(steps[6]).To(And(MatchRegexp(`(?m)^Resolved: Fixed at .* by \S+:\S+\.$`), MatchRegexp(`Fixed +13 +`+newCVE)))
 	g.Expect(steps[7]).To(haveCost(1, 2, 0), "the exhausted budget")
 }
 
@@ -121,6 +121,7 @@ var (
 	emptyLines = regexp.MustCompile(`\n+`)
 	padding    = regexp.MustCompile(` +`)
 	durations  = regexp.MustCompile(`\b(\d+[dhms])+\b`)
+	timestamps = regexp.MustCompile(`\d{4}-\d\d-\d\d \d\d:\d\d UTC`)
 )
 
 // outline removes the quotations and the times from the demo's output.
@@ -128,5 +129,6 @@ func outline(text string) string {
 	text = quoted.ReplaceAllString(text, "")
 	text = emptyLines.ReplaceAllString(text, "\n")
 	text = padding.ReplaceAllString(text, " ")
+	text = timestamps.ReplaceAllString(text, "TIME")
 	return durations.ReplaceAllString(text, "0s")
 }

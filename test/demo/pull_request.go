@@ -126,13 +126,5 @@ func (d *demo) showMerge(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	err = d.waitFor(ctx, "the events about the Findings", func(ctx context.Context) (bool, error) {
-		var events corev1.EventList
-		err := d.cluster.Client.List(ctx, &events, client.InNamespace(team), client.MatchingFields{"reason": "Resolved"})
-		return len(events.Items) >= len(workloads), err
-	})
-	if err != nil {
-		return err
-	}
-	return d.printPlugin(ctx, "Resolved:|WHEN|Detected|Fixed", "why", "deployment/web", "-n", team)
+	return d.printPlugin(ctx, "^Resolved|WHEN|Detected|Fixed", "why", "deployment/web", "-n", team)
 }
