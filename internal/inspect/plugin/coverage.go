@@ -23,9 +23,9 @@ func (o *options) newCoverageCommand() *cobra.Command {
 with a cause and a remedy. A report is outdated once the scanner should have
 replaced it, or after 7 days. The scanner's own Jobs are not counted.
 
-A report covers every container that runs the same image digest. The command
-uses only the reports that you can read in the selected namespaces, so -A can
-show more containers as scanned.
+Each workload needs a report of its own. Only an injected container, such as a
+sidecar, is covered by another workload's report about the same digest. If that
+report is in another namespace, the command needs -A to find it.
 
 - NoReport is the table's name for the cause NeverScanned.
 - Unknown means that the scanner is RHACS and the container has no Finding. To

@@ -38,7 +38,8 @@ Each row has one of these states:
 - ReadyToMerge: a pull request changes nothing but one update, and a recent scan
   shows that its image is better. This is advice to the person who merges. In
   JSON, commit, base and title say what was judged, and readyUntil is the time
-  when that result ends.
+  when that result ends. otherEnvironments is true if the pull request can also
+  change other environments.
 - Waiting: the update continues without you, for example after a scan, or once
   the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.

@@ -106,7 +106,7 @@ func listStepCases() []stepCase {
 		{withProposal + withOpen("caveat: Conflicting, ") + leftAlone, nextstep.NeedsPerson, "Resolve the conflicts"},
 		{withProposal + withOpen("caveat: ChecksFailed, checks: {failed: e2e-tests}") + leftAlone, nextstep.NeedsPerson, "e2e-tests"},
 		{withProposal + withOpen("caveat: Retargeted, ") + leftAlone, nextstep.NeedsPerson, "whose base branch"},
-		{withProposal + withOpen("caveat: Retitled, ") + leftAlone, nextstep.NeedsPerson, "a user has edited"},
+		{withProposal + withOpen("caveat: Retitled, ") + leftAlone, nextstep.NeedsPerson, "a user may have edited"},
 		{withProposal + withOpen("declinedTags: [v3]") + open, nextstep.NeedsPerson, "reverted an earlier update"},
 		{withOldScan + withOpen("") + open, nextstep.Waiting, "The last complete scan is from 2020"},
 		{withOpen("caveat: Rejected, ") + leftAlone, nextstep.NeedsPerson, "Candor has rejected"},
