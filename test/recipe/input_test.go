@@ -31,6 +31,7 @@ func TestAnyRowCanExcludeItsPullRequest(t *testing.T) {
 		{"external", true, "Candor did not open it"},
 		{"updateType", "Minor", "it is not a patch update"},
 		{"verified", nil, "the edit is not verified"},
+		{"otherEnvironments", true, "it can change other environments"},
 		{"new", true, "below the minimum age"},
 		{"base", nil, "upgrade the kubectl plugin"},
 		{"title", nil, "upgrade the kubectl plugin"},

@@ -113,8 +113,10 @@ func DependsOnSuppressions(c candorv1alpha1.Candidate) bool {
 
 // listAdditions returns nothing for a candidate that removes nothing, unless a new exploit would make it harmful.
 func listAdditions(c candorv1alpha1.Candidate) []candorv1alpha1.Vulnerability {
+	removesNothing := c.Removed == nil || c.Removed.Total == 0
+
 	switch {
-	case c.Added == nil, confirmedRemovals(&c).Total == 0 && !c.AddsOnlyUnselected:
+	case c.Added == nil, removesNothing && !c.AddsOnlyUnselected:
 		return nil
 	case c.AddedSuppressed == nil:
 		return c.Added.Top

@@ -101,6 +101,9 @@ func TestUnconfirmedRemovalsEndNoSearch(t *testing.T) {
 	u.Status.SetOffer(Choose(&u.Status))
 	g.Expect(u.Status.Proposal).To(haveTag("1.0.2"), "the only candidate")
 	g.Expect(AwaitsFixForNewExploit(u, now)).To(BeTrue())
+
+	adding := judgeAgainst(running, "1.0.2", debianWith("13", "N/LOW/lib"))
+	g.Expect(HasAdditions(adding)).To(BeTrue(), "an addition can become exploited")
 }
 
 // randomEntries returns entries for newReport in the given packages.
