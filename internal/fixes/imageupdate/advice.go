@@ -80,7 +80,8 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithMergeable(u).Status.Candidates})
 	switch proposal := u.Status.Offer(); {
-	case IsRolledBack(best): // so are all others
+	case IsRolledBack(best):
+		// Choose prefers any other gain, so no version is left to advise.
 		return nil
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))

@@ -44,12 +44,15 @@ func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool 
 	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
 		return false
 	case IsRolledBack(c) && !c.BeyondScope:
+		// The advice would recommend it without naming the rollback.
 		return false
-	case c.BeyondScope && u.Status.PullRequest.Declines(c): // beside an offer, DescribeDeclinedFix names the fix for an exploit
+	case c.BeyondScope && u.Status.PullRequest.Declines(c):
+		// Only an exploit justifies naming a declined release. Beside an offer, DescribeDeclinedFix does that.
 		return offer == nil && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 	case c.Verdict.IsGain():
 		return offer == nil || removesMoreUrgent(c, offer) || confirmedRemovals(c).Total > confirmedRemovals(offer).Total
-	default: // several versions of a chart can set one tag
+	default:
+		// An unscanned release may do more, unless another version of the chart has had the same image tag scanned.
 		return !slices.ContainsFunc(u.Status.Candidates, func(other candorv1alpha1.Candidate) bool { return other.Removed != nil && other.Tag == c.Tag })
 	}
 }

@@ -44,11 +44,14 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 		return withNeeds(adviseValues(u), needs)
 	case s.IsSearched && companions != nil:
 		return withNeeds(companions, needs)
-	case s.Needs == nil && previous.Digest != "": // the build is gone
+	case s.Needs == nil && previous.Digest != "":
+		// The previous advice was to run a build or a release that is no longer a candidate.
 		return nil
 	case s.Needs == nil:
+		// The advice stays during a rescan, so that the outputs do not change.
 		return u.Status.Advice
-	case len(s.Needs.Entries) == 0: // the Findings are about to end
+	case len(s.Needs.Entries) == 0:
+		// The report has nothing left to fix, so the Findings are about to end.
 		return nil
 	default:
 		return adviseRebuild(u, *s.Needs, s.IsSearched)

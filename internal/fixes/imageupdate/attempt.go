@@ -12,6 +12,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// Kustomize and Helm render a user's files within the manager's memory limit. A rendering that exceeds it would kill the manager again after
+// each restart, so each one is recorded before it starts, and the record is removed when it ends.
+
 // The delay after an interrupted rendering starts at minRenderDelay, and doubles with each further one.
 const minRenderDelay, maxRenderDelay = 15 * time.Minute, 24 * time.Hour
 
@@ -32,11 +35,15 @@ func NextAttempt(
 	next := &candorv1alpha1.RenderAttempt{Process: process, RetryHash: Hash(u.Annotations[candorv1alpha1.AnnotationRetry])}
 	switch {
 	case last == nil || last.RetryHash != next.RetryHash:
+		// Nothing was interrupted, or a user has asked for another attempt, so the count starts at zero.
 	case last.Process == process && now.Before(last.RetryTime.Time):
+		// The stored record still guards this rendering, which saves a write.
 		return last, nil
 	case last.Process == process:
+		// The manager has survived its last attempt, so that was no interruption.
 		next.Interruptions = last.Interruptions
 	case now.Before(last.RetryTime.Time):
+		// An earlier run of the manager has stopped during the rendering.
 		return nil, &InterruptedError{last.RetryTime.Time}
 	default:
 		next.Interruptions = last.Interruptions + 1

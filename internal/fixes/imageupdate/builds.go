@@ -14,6 +14,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
+// A team's own image often has a commit or a build number as its tag, so no tag is newer. Its pipeline usually also pushes each build as
+// latest or main. Candor has that build scanned, and only advises it, because deploying a newer commit is a release decision.
+
 // buildScanInterval is the minimum time between two scans of an image's newer builds. A team can push dozens of builds a day.
 const buildScanInterval = 24 * time.Hour
 
@@ -224,7 +227,7 @@ func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 		case c.Verdict.IsGain() && leftover != "":
 			return fmt.Sprintf("The build %s %s, but still has the exploited %s.", nameBuild(&c), DescribeEffect(&c), leftover)
 		case c.Verdict.IsGain():
-			continue
+			continue // adviseBuild names it if it is worth deploying
 		case c.Removed.Total > 0:
 			return fmt.Sprintf("Do not deploy the build %s, which %s.", nameBuild(&c), DescribeEffect(&c))
 		case hasSameFixes(u):

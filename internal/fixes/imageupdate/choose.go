@@ -51,7 +51,9 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 			pr.DeclinedTags = slices.Concat(pr.DeclinedTags, []string{c.Tag})
 		}
 	}
-	if pr.State == candorv1alpha1.PullRequestMerged && NeedsNewCRDs(u, pr.Tag) { // such a tag has no edit, which would show a revert
+
+	// Candor notices a revert while it looks for the edit in Git, which it never does for such a tag. The merge would pin it for good.
+	if pr.State == candorv1alpha1.PullRequestMerged && NeedsNewCRDs(u, pr.Tag) {
 		pr.State = ""
 	}
 	return &shared
@@ -65,7 +67,7 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	if i := slices.IndexFunc(gains, isPinned); i >= 0 {
 		pinned := gains[i]
 		gains = slices.DeleteFunc(gains, func(c *candorv1alpha1.Candidate) bool { return !canReplace(status.PullRequest, c, pinned) })
-		if len(gains) == 0 || !status.PullRequest.IsOpen() {
+		if len(gains) == 0 || !status.PullRequest.IsOpen() { // a merged version stays the offer until its rollout
 			return pinned.DeepCopy()
 		}
 	}
@@ -77,7 +79,7 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	}
 	best := slices.MaxFunc(gains, byBenefit)
 	if awaited := Awaited(status); awaited != nil && status.PullRequest.Declines(best) && !status.PullRequest.Declines(awaited) {
-		return nil // the wait is the next step
+		return nil // waiting for the young candidate is better advice than a declined version
 	}
 	return best.DeepCopy()
 }
@@ -91,7 +93,8 @@ func listGains(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candi
 		lacksAdvisories := c.Reason == candorv1alpha1.UnknownEndOfLife || c.UnsupportedOS // the earlier verdict can have lacked them too
 		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !lacksAdvisories
 		switch {
-		case IsUnavailable(*c): // the nodes could not pull it either
+		case IsUnavailable(*c):
+			// Not even a pinned version stays, because the nodes could not pull it either.
 		case c.Verdict.IsGain():
 			gains = append(gains, c)
 		case isInconclusive && c.Version() == PinnedTag(status) && IsSame(c, status.Offer()):

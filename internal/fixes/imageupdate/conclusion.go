@@ -61,7 +61,8 @@ func concludeSearch(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion
 	switch awaited := Awaited(&u.Status); {
 	case KindOf(u) == candorv1alpha1.SearchNone:
 		return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
-	case IsUnmovedFloatingTag(u) && !facts.IsPinned: // it needs a version first, even if the registry has failed
+	case IsUnmovedFloatingTag(u) && !facts.IsPinned:
+		// Without a version or a digest in the workload, there is nothing to edit. That matters more than a failure of the registry.
 		return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image)+" "+describeUnmovedTag(u))
 	case u.Status.TradeOff != nil:
 		return ready(candorv1alpha1.ReasonTradeOff, Describe(u))

@@ -14,6 +14,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
+// The coupling is what Git deploys together with an image: its companions, and CRDs. The pullrequest controller finds it in a rendering.
+
 // CouplingOf returns u's status.coupling, which is empty until a rendering has shown any.
 func CouplingOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.Coupling {
 	return ptr.Deref(u.Status.Coupling, candorv1alpha1.Coupling{})

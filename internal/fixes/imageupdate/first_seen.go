@@ -14,6 +14,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// A publisher can falsify a build date, so the minimum age counts from when Candor first saw a digest. That time is known only for a digest
+// that appears between two searches. For one that exists at the first search, firstSeenTime stays unset, and the build date applies.
+
 // Sighting is a search that has succeeded.
 type Sighting struct {
 	Time  time.Time
@@ -34,6 +37,8 @@ func (s Sighting) HasNews(u *candorv1alpha1.ImageUpdate) bool {
 // Record sets the firstSeenTime of u's candidates, and status.searchedScope.
 func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 	scope := string(cmp.Or(s.Scope, candorv1alpha1.UpdateScopePatch))
+
+	// A wider scope finds versions that have existed all along, so its first search counts as a first search too.
 	isFirstSearch := u.Status.SearchedScope != scope && u.Status.SearchedScope != string(candorv1alpha1.UpdateScopeMinor)
 	if isFirstSearch {
 		u.Status.SearchedScope = scope

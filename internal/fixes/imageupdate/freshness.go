@@ -20,6 +20,8 @@ const (
 	maxDeferral = 7 * 24 * time.Hour
 )
 
+// Scans cost pulls, so verdicts are kept until the running image's vulnerabilities change, or until they are too old for their purpose.
+
 // ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 	others := companionsHash(u)

@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package imageupdate decides which images can replace a running image, and whether a scan shows that they are better.
-// [Conclude] says why there is no proposal.
 package imageupdate
 
 import (

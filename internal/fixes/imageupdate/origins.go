@@ -66,13 +66,15 @@ func (in Inventory) divide(first string, group []*candorv1alpha1.Finding, existi
 		return map[string][]*candorv1alpha1.Finding{first: group}
 	}
 
-	// The first ImageUpdate stays with the origin that its pull request is for.
+	// The first ImageUpdate stays with the origin that its pull request is for. That is the one in its status, or else that of a workload
+	// that it lists, or else any.
 	origins := make([]string, len(group))
 	var current, listed, newcomer string
 	for i, f := range group {
 		origins[i] = in.OriginOf(workloadOf(f))
 		switch origin := origins[i]; {
 		case origin == "" || names.Has(nameForOrigin(first, origin)):
+			// An unknown origin has no claim to the first ImageUpdate, and neither has one that already has its own.
 		case origin == shown:
 			current = origin
 		case listedIn[f.Name] == first:

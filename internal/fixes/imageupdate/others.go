@@ -13,6 +13,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// Renovate chooses versions by its own rules. The version that its pull request sets joins the candidates, and is scanned like any other.
+
 // MaxOtherVersions is the maximum number of candidates that other pull requests add to those of the search.
 const MaxOtherVersions = 3
 
@@ -35,6 +37,8 @@ func OtherVersions(status *candorv1alpha1.ImageUpdateStatus) []string {
 	if status.PullRequest.Ownership() == candorv1alpha1.ExternalPullRequest {
 		add(PinnedTag(status))
 	}
+
+	// A version that Candor has found in a pull request's files comes before one that only its text names.
 	for _, isConfirmed := range []bool{true, false} {
 		for _, other := range listOthers(status) {
 			if other.IsConfirmed() == isConfirmed {

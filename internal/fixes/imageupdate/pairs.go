@@ -9,6 +9,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// A scan names each of its images like a container, because Trivy Operator is asked for a scan with a Job that has the image.
+
 // CurrentContainer is the name of the container for the running image.
 const CurrentContainer = "current"
 

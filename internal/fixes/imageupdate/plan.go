@@ -30,6 +30,7 @@ func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdat
 	u = withSharedPullRequest(u, others)
 	switch {
 	case IsScanCurrent(u):
+		// The verdicts stay, unless a pull request is about to open on a scan that is too old for that.
 		return planWithout(u, func(c candorv1alpha1.Candidate) bool {
 			return IsRecheckRequested(u) && ageOf(u, c, now) >= ProofLifetime
 		})
@@ -57,7 +58,7 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		version := plan.Candidates[j].Version()
 		return !slices.Contains(others, version) || distanceOf(u, version) == UpdatePatch
 	}
-	leader := slices.IndexFunc(order, mayReplace)
+	leader := slices.IndexFunc(order, mayReplace) // the most promising candidate that can make others needless
 	for place, i := range order {
 		c := &plan.Candidates[i]
 		isRenewed := isOutdated(*c) && !c.AdviceOnly // no pull request depends on the scan of a build, so one is enough
@@ -73,19 +74,24 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		isSpare := place >= len(first)
 		switch {
 		case len(plan.Due) == 0 && failed < 0 && mayBeSmallerStep(u, c, plan.pick(order[:place])):
+			// This comes before the skipping, because a nearer minor version wins a tie with one that removes everything.
 			plan.Due = append(plan.Due, i)
 		case sufficient >= 0 && !slices.Contains(others, c.Version()):
+			// The version of another pull request is never skipped, because its readers need a verdict.
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
 				nameCandidate(c), plan.Candidates[order[sufficient]].Version())
 		case failed >= 0:
+			// The scan of the running image would only fail again.
 			tried := plan.Candidates[order[failed]]
 			c.Verdict, c.Reason, c.Message = tried.Verdict, tried.Reason, tried.Message
 		case isSpare && preferred >= 0:
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s is preferred.", nameCandidate(c), plan.Candidates[first[preferred]].Version())
-		case isSpare && len(plan.Due) > 0 && slices.Contains(first, plan.Due[0]): // the pending verdicts come first
+		case isSpare && len(plan.Due) > 0 && slices.Contains(first, plan.Due[0]):
+			// A spare candidate waits, because a pending verdict can make it needless.
 		case leader < 0 || !slices.Contains(plan.Due, order[leader]):
+			// While the leader is due, the candidates after it wait for the same reason.
 			plan.Due = append(plan.Due, i)
 		}
 	}
@@ -126,6 +132,7 @@ func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(c
 		}
 	}
 
+	// Only an exploit is worth the pulls for a release that Candor cannot propose.
 	endsSearch := func(c candorv1alpha1.Candidate) bool {
 		return removesExploits(u, &c) || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 	}
@@ -162,6 +169,7 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []in
 	for i := range status.Candidates {
 		switch c := &status.Candidates[i]; {
 		case len(Pairs(*c)) == 0, IsFarOlder(*c), isOnlyNamed(status, c):
+			// The first two get their verdicts without a scan, and addLaterReleases plans the third.
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
 		case slices.Contains(OtherVersions(status), c.Version()):

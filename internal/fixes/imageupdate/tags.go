@@ -87,6 +87,8 @@ func parseVersion(tag string) (version, bool) {
 	if startsWithCommit := commitHash.MatchString("-" + match[1]); startsWithCommit { // as in master-b6eac6c3-20260820.0955
 		return version{}, false
 	}
+
+	// Each counter moves from the suffix to the numbers, and leaves a "#" behind. A commit leaves an "@". What remains is the variant.
 	prefix, parts, suffix := match[1], strings.Split(match[2], "."), match[3]
 	v := version{dotted: len(parts), isPreRelease: preRelease.MatchString(suffix)}
 	if preRelease.MatchString(prefix) && !strings.ContainsAny(prefix, "0123456789") { // a100 and m1 are variants

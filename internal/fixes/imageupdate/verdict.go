@@ -232,6 +232,7 @@ func (b Baseline) compare(report *findings.Report) difference {
 	for id, e := range before {
 		switch _, remains := after[id]; {
 		case !b.Wanted.Has(id):
+			// Removing it is no gain, but one that is merely below the policy's severity offsets an addition.
 			if !remains && !b.Filter.Matches(e) {
 				d.unselected = append(d.unselected, e)
 			}
@@ -245,6 +246,7 @@ func (b Baseline) compare(report *findings.Report) difference {
 	for id, e := range after {
 		switch known, isKnown := before[id]; {
 		case isKnown && !isRatedHigher(e, known):
+			// The running image has it too, so it is no addition.
 		case b.Accepted.Has(id) && e.Exploit == nil:
 			d.accepted = append(d.accepted, e)
 		default:
@@ -298,6 +300,7 @@ func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictR
 		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf(
 			"The report about %s has no operating system and no entries, so the scanner may not have read the image.", image)
 	case after.EndOfLifeOS != "" && (len(after.Entries) == 0 || before.EndOfLifeOS == ""):
+		// Two systems that have both ended can be compared, as long as the scanner still reports something about the new one.
 		return candorv1alpha1.UnknownEndOfLife, fmt.Sprintf(
 			"%s is based on %s, which has reached its end of life, so the scanner may have no advisories for it.", image, after.EndOfLifeOS)
 	default:

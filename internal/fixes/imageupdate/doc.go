@@ -1,0 +1,43 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package imageupdate decides which images can replace a running image, and whether a scan shows that they are better. It makes no requests.
+// In each function, u is the ImageUpdate for one running image, and c is one of its candidates.
+//
+// # Where to start
+//
+// The controllers call these functions in this order:
+//
+//	origins.go     [Inventory.Specs] turns a namespace's Findings into ImageUpdates.
+//	tag_order.go   [NewerTags] selects the candidates among a repository's tags, which tags.go parses.
+//	plan.go        [PlanScan] decides which candidates are worth a scan.
+//	verdict.go     [Judge] compares the reports about the running image and a candidate.
+//	choose.go      [ChooseFor] picks the offer.
+//	conclusion.go  [Conclude] describes the offer, or says why there is none.
+//	advice*.go     [AdviseWithoutOffer] and others name what a person can do instead of a merge.
+//
+// # Terms
+//
+//   - A candidate is a newer tag, a new image under the running tag, or a newer version of the Helm chart that sets the image.
+//   - A verdict is the result of a candidate's scan. A gain is the verdict Better or TradeOff. A trade-off is a clear gain that adds a
+//     serious vulnerability, so a person must decide. The baseline is the report about the running image.
+//   - The offer is the one gain that Candor has chosen. It is stored as status.proposal if it is Better, and otherwise as status.tradeOff.
+//     It keeps its verdict while the candidates are scanned again.
+//   - The scope is the largest update that the policy lets Candor propose: Patch or Minor. A later release is a candidate beyond the
+//     scope, which the advice only names. A series is a minor version with its patches.
+//   - A build is an image whose tag has no order, such as a commit hash. A newer build is AdviceOnly: Candor never proposes it.
+//   - A variant is the part of a tag that an update must keep, such as "-alpine".
+//   - A release is the set of images that one edit in Git updates together: those of a chart, or an image and its companions. A companion is
+//     another image that gets its tag from the same value. Each vulnerable image of a release has its own ImageUpdate, and a parameter
+//     named others holds the rest of them. [Changes] lists the images that a candidate replaces.
+//   - An other version is one that an open pull request from a user or a tool such as Renovate sets. It becomes a candidate too.
+//   - The pinned version is that of the open or merged pull request. Candor keeps it as the offer, unless another supersedes it, which
+//     means that it is enough of an improvement to be worth another review.
+//   - A declined version is one whose pull request a user has closed or reverted, or from which a workload has gone back.
+//   - A young candidate has not reached the policy's minimum age. It waits, unless it removes an exploited vulnerability.
+//   - An unconfirmed removal is a vulnerability that may only be hidden, because the scanner may not have checked the system packages.
+//   - The origin is the Flux or Argo CD resource that deploys the workloads. The owner is a resource from which an operator creates them.
+//   - The needs of an image are the package upgrades that a rebuild must include.
+//
+// Several functions keep results that earlier versions of Candor have stored, so that an upgrade causes no scan, message or pull request.
+package imageupdate
