@@ -86,6 +86,8 @@ type Tracker struct {
 	mu     sync.Mutex
 	listed time.Time
 	causes Causes
+	// appeared has the time of the last list without each pipeline. It is zero for the pipelines of the first list.
+	appeared map[string]time.Time
 }
 
 // ListTimes has the times at which Candor last listed the collectors and the pipelines.
@@ -106,6 +108,7 @@ func (t *Tracker) Causes(listed ListTimes, pipelines iter.Seq[fleetclient.Pipeli
 		}
 	}
 	enabled := filter(all, func(s *suspect) bool { return s.Enabled })
+	t.recordAppearances(all)
 
 	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}, superseded: map[string]bool{}}
 	for c := range collectors {
@@ -135,6 +138,17 @@ func (t *Tracker) Causes(listed ListTimes, pipelines iter.Seq[fleetclient.Pipeli
 	return causes
 }
 
+func (t *Tracker) recordAppearances(pipelines []*suspect) {
+	appeared := make(map[string]time.Time, len(pipelines))
+	for _, p := range pipelines {
+		appeared[p.ID] = t.listed
+		if earlier, isKnown := t.appeared[p.ID]; isKnown {
+			appeared[p.ID] = earlier
+		}
+	}
+	t.appeared = appeared
+}
+
 // findCause attributes c's error to the pipelines that c receives.
 func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, listed ListTimes) cause {
 	message := errortext.WithoutPositions(c.State.ConfigError)
@@ -156,10 +170,13 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 	hadWorked := !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed)
 	switch {
 	case len(suspects) == 1:
+		// Candor finds a pipeline of another cluster minutes after its creation, so its appearance counts as a change.
+		only := suspects[0]
+		changed := later(lastChange(c, only.matchers, only.UpdatedAt), t.appeared[only.ID])
+
 		// Without a recent change, the cause can be a pipeline that was saved in Grafana after the pipelines were listed.
-		isUnchanged := !lastChange(c, suspects[0].matchers, suspects[0].UpdatedAt).After(recent)
-		if isUnchanged && listed.Pipelines.Before(listed.Collectors) {
-			found.proposedID = suspects[0].ID
+		if !changed.After(recent) && listed.Pipelines.Before(listed.Collectors) {
+			found.proposedID = only.ID
 			return found
 		}
 	case hadWorked:

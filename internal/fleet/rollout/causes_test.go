@@ -138,7 +138,10 @@ func TestAnErrorThatIsListedBeforeItsPipelineIsAttributedAtOnce(t *testing.T) {
 	failing := newCollector("a", "FAILED", unknownComponent, time.Hour)
 	collectors := slices.Values([]fleetclient.Collector{failing})
 	tracker.Causes(listedAt(changedAt), slices.Values([]fleetclient.Pipeline{}), collectors)
-	causes := tracker.Causes(listedAt(changedAt.Add(time.Second)), slices.Values([]fleetclient.Pipeline{newPipeline()}), collectors)
+
+	listed := ListTimes{Collectors: changedAt.Add(2 * time.Minute), Pipelines: changedAt.Add(time.Minute)}
+	created := editedAfter(newPipeline(), -3*time.Minute)
+	causes := tracker.Causes(listed, slices.Values([]fleetclient.Pipeline{created}), collectors)
 	NewWithT(t).Expect(causes.suspectsOf(&failing)).To(ConsistOf("1"))
 }
 
