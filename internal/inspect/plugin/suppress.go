@@ -131,7 +131,8 @@ const bareDryRun = "unchanged"
 // dryRunSuffixes maps each value of --dry-run to the end of the command's last line.
 var dryRunSuffixes = map[string]string{"none": "", "server": " (server dry run)", "client": " (dry run)"}
 
-// completeDryRun gives a bare --dry-run its value, and returns the other arguments. In "--dry-run server", the value is among the arguments.
+// completeDryRun gives a bare --dry-run its value, and returns the other arguments. In "--dry-run server", the value is among the
+// arguments.
 func (in *suppressOptions) completeDryRun(args []string) []string {
 	if in.dryRun != bareDryRun {
 		return args

@@ -97,7 +97,8 @@ func (s *run) describeAliases() []string {
 	}
 	if hasCVE && len(s.vendorAdvisories) > 0 {
 		warnings = append(warnings, fmt.Sprintf("The reports of %s have advisories such as %s in place of CVE IDs. "+
-			"Also search for the package, or for the vendor's advisory.", findings.FormatCount(len(s.vendorAdvisories), "container"), s.vendorAdvisories[0]))
+			"Also search for the package, or for the vendor's advisory.",
+			findings.FormatCount(len(s.vendorAdvisories), "container"), s.vendorAdvisories[0]))
 	}
 	return warnings
 }

@@ -267,7 +267,8 @@ func (h *History) eventSteps(now time.Time) []WhyRow {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []WhyRow
 	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
-		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(withoutHash(e.Message), maxTextBytes)})
+		message := findings.Clean(withoutHash(e.Message), maxTextBytes)
+		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + message})
 	}
 	return steps
 }
