@@ -38,11 +38,11 @@ func (s *survey) addAffected(changes *changeSet) {
 	}
 
 	s.visitOpen(sets.KeySet(named), func(f *candorv1alpha1.Finding, id string, known standing) {
-		if !known.told.isSelected || named[id].Has(f.UID) {
+		if !known.notified.isSelected || named[id].Has(f.UID) {
 			return
 		}
 
-		key := changeKey{id: id, change: sinkformat.NewsExploited, view: view{rank: known.told.rank, hasFix: known.told.hasFix}}
+		key := changeKey{id: id, change: sinkformat.NewsExploited, view: view{rank: known.notified.rank, hasFix: known.notified.hasFix}}
 		shared := changes.byKey[key]
 		if shared == nil { // the severity or the fix differs in this image
 			shared = &sharedChange{id: s.newsID(f, spellings[id], key.view), packages: sets.New[string]()}

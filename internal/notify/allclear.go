@@ -22,7 +22,8 @@ import (
 func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
 	ids := sets.New[string]()
 	for key := range s.byKey {
-		if isFixed := key.change == sinkformat.NewsFixed || key.change == sinkformat.NewsFixedInSome; isFixed && !known[key.id].isPresent {
+		isFixed := key.change == sinkformat.NewsFixed || key.change == sinkformat.NewsFixedInSome
+		if isFixed && !known[key.id].isPresent {
 			ids.Insert(key.id)
 		}
 	}
@@ -35,6 +36,8 @@ func (s *survey) addUnrecorded(known map[string]knowledge, fixed sets.Set[string
 	if len(fixed) == 0 {
 		return
 	}
+
+	// The containers of other owners do not prevent an all-clear, which covers only the sink's own workloads.
 	foreign := sets.New[findings.Identity]()
 	for _, f := range list {
 		if !s.selectsOwner(f.Owner()) {

@@ -66,9 +66,9 @@ func (c chatPlanner) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
 }
 
 // add adds changes to the IDs of a Finding.
-func (s *changeSet) add(details Details, told position, changes []itemChange) {
+func (s *changeSet) add(details Details, notified position, changes []itemChange) {
 	c, f := s.planner, details.Finding
-	workload, v, keyOf := c.workloadOf(f, told), c.viewerOf(f), newsKey(f)
+	workload, v, keyOf := c.workloadOf(f, notified), c.viewerOf(f), newsKey(f)
 	policies := c.Policies.For(findings.IdentityOf(f))
 	byID := make(map[string]*sharedChange, len(changes))
 	byFixingImage := map[string]*sinkformat.Workload{"": workload}
@@ -79,9 +79,11 @@ func (s *changeSet) add(details Details, told position, changes []itemChange) {
 			byFixingImage[image].FixedBy = image
 		}
 
-		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item), isNewWorkload: told.isNew && !workload.IsReassigned}
+		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item)}
+		key.isNewWorkload = notified.isNew && !workload.IsReassigned
 		key.exploitHiddenBy, key.isDeleted = v.exploitHiddenBy(item, v.now), workload.IsDeleted
-		if changed.change == sinkformat.NewsNew && item.AppearanceTime().After(told.time) && !workload.IsReassigned {
+		isNewInWorkload := item.AppearanceTime().After(notified.time) && !workload.IsReassigned
+		if changed.change == sinkformat.NewsNew && isNewInWorkload {
 			key.deployedTime = item.DeployedTime.Time
 		}
 		if s.byKey[key] == nil {
@@ -120,7 +122,7 @@ func (c chatPlanner) newsID(f *candorv1alpha1.Finding, id string, seen view) sin
 	return n
 }
 
-func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
+func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, notified position) *sinkformat.Workload {
 	w := &sinkformat.Workload{
 		UID: f.UID, Resource: c.resourceOf(f), URL: c.Page.Finding(f.Namespace, f.Name),
 		Finding: types.NamespacedName{Namespace: f.Namespace, Name: f.Name}, IsDeleted: f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone,
@@ -128,7 +130,7 @@ func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, told position) *sinkf
 	if f.Spec.Evidence != nil && f.Spec.Observed != candorv1alpha1.OutcomeResolved { // a resolved Finding names the image that was replaced
 		w.Image = f.Spec.Evidence.Artifact
 	}
-	if previous, reassigned := ownerChange(f); told.isNew && !reassigned.IsZero() {
+	if previous, reassigned := ownerChange(f); notified.isNew && !reassigned.IsZero() {
 		w.IsReassigned = true
 		w.PreviousOwner = previous
 	}
@@ -184,6 +186,7 @@ func lineOf(key changeKey, shared *sharedChange) lineKey {
 	case shared.id.IsMissingScan:
 		line.subject = key.id
 	case !key.change.IsAboutOpenIDs():
+		// No report has a fixed ID, so its package is unknown. All fixes of one severity share a line.
 	case shared.id.IsCheck:
 		line.subject = key.id
 	case len(shared.packages) > 0:

@@ -217,7 +217,8 @@ func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Fin
 		return e
 	case known.isNew():
 		known = c.inheritedState(e.source, list)
-	case known.isOpen() && known.recurrences != e.current.recurrences: // the sink was not notified of the deletion
+	case known.isOpen() && known.recurrences != e.current.recurrences:
+		// Chat does not receive the end of an inherited run, so the return of its workload is no recurrence.
 		known.recurrences = e.current.recurrences
 	default:
 		return e

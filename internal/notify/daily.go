@@ -38,6 +38,8 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	if oldest.IsZero() {
 		return maxWait
 	}
+
+	// Skipping whole days keeps the message at the same time of day.
 	idleTime := earlier(oldest, c.now).Sub(last).Truncate(dailyInterval)
 	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
 }
@@ -52,21 +54,21 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
 			continue
 		}
-		if c.wasShortLived(f) && !c.leavesChangesToDigest() {
+		if c.wasShortLived(f) && !c.leavesChangesToDigest() { // The sink has received its new IDs at once, and the rest is over.
 			continue
 		}
 		details, isRead := c.readForLine(f)
 		if !isRead {
 			return m, false
 		}
-		changes.add(details, d.told, c.deferredChanges(details.Finding, d, sent))
+		changes.add(details, d.notified, c.deferredChanges(details.Finding, d, sent))
 		if c.leavesChangesToDigest() {
-			d.told.start = c.positionOf(c.track(f)).start
-			before.addPending(details.Finding, d.told)
+			d.notified.start = c.positionOf(c.track(f)).start
+			before.addPending(details.Finding, d.notified)
 		}
 	}
 	if c.leavesChangesToDigest() {
-		if !c.nameUntold(changes, before, list, sent) || !c.addUntoldEvents(&m, list) {
+		if !c.renameOmittedNews(changes, before, list, sent) || !c.addOmittedEvents(&m, list) {
 			return m, false
 		}
 		m.announcing = c.announcingUntil(c.now) // a later digest must take back an all-clear
@@ -91,7 +93,7 @@ func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
 // deferredChanges returns the changes to a complete Finding that no message has named.
 func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent map[string]announced) []itemChange {
 	day := dailyComparison{
-		comparison:   comparison{chatPlanner: c.forDigest(), viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
+		comparison:   comparison{chatPlanner: c.forDigest(), viewer: c.viewerOf(f), finding: f, notified: d.notified, wantsNewIDs: true},
 		start:        later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
 		deferred:     d.time,
 		isOnlyDigest: c.leavesChangesToDigest(),
@@ -104,9 +106,11 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 	for _, changed := range changesIn(f, day.changeOrDeadline) {
 		switch change := day.withoutAnnounced(changed, sent[keyOf(changed.item.ID)]); {
 		case change == "":
+			// A message has already named the change.
 		case !c.leavesChangesToDigest() || !c.wasShortLived(f):
 			changes = append(changes, itemChange{changed.item, day.dailyName(change)})
-		case change == sinkformat.NewsNew: // nameUntold keeps it only if the ID is new to the sink
+		case change == sinkformat.NewsNew:
+			// A short-lived workload is listed only for an ID that is new to the sink. renameOmittedNews drops the others.
 			changes = append(changes, itemChange{changed.item, sinkformat.NewsReached})
 		}
 	}
@@ -162,11 +166,14 @@ func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) si
 		wasCounted := change == sinkformat.NewsExploited && !c.isOnlyDigest && changed.item.AppearanceTime().Before(a.Time.Time)
 		switch {
 		case named != change:
+			// The announcement was about another change to the ID.
 		case wasCounted && !changed.item.ExploitedTime.Before(&a.Time):
-			c.told = position{time: changed.item.ExploitedTime.Time}
+			// This Finding got the exploit after the message that had counted it. Only its later changes remain.
+			c.notified = position{time: changed.item.ExploitedTime.Time}
 			change = c.changeOrDeadline(changed.item)
 		case wasCounted, !a.Time.Time.Before(c.deferred):
-			c.told, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
+			// The announcement covered this Finding, so only the changes since that message remain.
+			c.notified, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
 			change = c.changeOrDeadline(changed.item)
 		}
 	}
@@ -181,7 +188,8 @@ func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.News
 		return sinkformat.NewsFixedInSome
 	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
 		return sinkformat.NewsDeleted
-	case change == sinkformat.NewsNew && c.told.isNew && isBacklog && !isMissingScan(c.finding):
+	case change == sinkformat.NewsNew && c.notified.isNew && isBacklog && !isMissingScan(c.finding):
+		// A new workload with many known IDs gets one line, instead of one for each package.
 		return sinkformat.NewsAdded
 	case change == sinkformat.NewsNew:
 		return sinkformat.NewsReached

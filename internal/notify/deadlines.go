@@ -49,11 +49,11 @@ func (s state) stage() stage {
 }
 
 // notifiedStage returns the stage that the sink knows for some IDs of f. Time alone changes it, so the sink's status records up to when the
-// sink was told. A new policy or rating can also move a deadline into the past, so the sink must have been told about f as well.
+// sink was notified. A new policy or rating can also move a deadline into the past, so the sink must have received f's state as well.
 func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
-	told := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
-	if told == onTime || !ids.closedTime.IsZero() {
-		return told
+	notified := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
+	if notified == onTime || !ids.closedTime.IsZero() {
+		return notified
 	}
 	stored := s.track(f)
 	known := s.lastNotifiedState(stored)
@@ -61,7 +61,7 @@ func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
 		known = stored.current
 	}
 	beforeAbsence := stageAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
-	return min(told, max(known.stage(), beforeAbsence))
+	return min(notified, max(known.stage(), beforeAbsence))
 }
 
 // deadlinesTimeOf returns the time up to which the sink was notified of f's deadlines. Earlier versions announced those of failed checks
@@ -74,7 +74,8 @@ func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
 }
 
 func (e pendingEvent) isOnlyAboutDeadline() bool {
-	return e.entriesSince.IsZero() && (e.Type == candorv1alpha1.EventDueSoon || e.Type == candorv1alpha1.EventOverdue)
+	isAboutDeadline := e.Type == candorv1alpha1.EventDueSoon || e.Type == candorv1alpha1.EventOverdue
+	return isAboutDeadline && e.entriesSince.IsZero()
 }
 
 // deadlineDelay returns how long the deadlines that have passed wait for those that follow. A backlog's deadlines are as far apart as its
@@ -89,7 +90,7 @@ func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 			first = earlier(first, e.Time)
 		}
 	}
-	times := s.untoldStageTimes()
+	times := s.pendingStageTimes()
 	for _, t := range times {
 		first = earlier(first, t)
 	}
@@ -123,8 +124,8 @@ func (s *survey) firstPeriodOf(f *candorv1alpha1.Finding) deadline.Period {
 	return deadline.PeriodFor(s.Policies.For(findings.IdentityOf(f)), f, s.now)
 }
 
-// untoldStageTimes returns the past and future times at which open IDs reach a stage that the sink has yet to receive.
-func (s *survey) untoldStageTimes() []time.Time {
+// pendingStageTimes returns the past and future times at which open IDs reach a stage that the sink has yet to receive.
+func (s *survey) pendingStageTimes() []time.Time {
 	var times []time.Time
 	add := func(p deadline.Period, since time.Time) {
 		for reached, t := range [...]time.Time{dueSoon: p.DueSoon(), overdue: p.Due} {
@@ -136,7 +137,9 @@ func (s *survey) untoldStageTimes() []time.Time {
 	for _, f := range s.findings {
 		switch {
 		case f.Status.DueTime.IsZero(), !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue):
+			// The sink receives no deadline of this Finding.
 		case stateOf(&f.Status).stage() == onTime:
+			// No ID can reach a stage before the Finding's first deadline does, and that one needs no request.
 			add(s.firstPeriodOf(f), s.now.Add(-quietPeriod))
 		default:
 			for _, g := range s.groupsOf(f) {
@@ -202,7 +205,9 @@ func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit stage) {
 	_, isPending := s.pending[f.UID]
 	switch {
 	case hasTimePassed && d.isDelayed:
+		// The deadline waits for those that follow, so that a backlog is one message.
 	case !hasTimePassed && !isPending:
+		// Neither the time nor a change to the Finding can have raised the stage.
 	case current > s.notifiedStage(f, g.standing) && s.subscribesTo(stageEvents[current]):
 		d.risen = append(d.risen, risenIDs{f, g, current})
 		d.hasMoved = d.hasMoved || hasTimePassed
@@ -233,6 +238,7 @@ func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) set
 		for id := range r.group.all() {
 			switch {
 			case inNews.Has(id):
+				// The ID's other line shows the deadline.
 			case r.stage <= known[id].stage:
 				deferred.Insert(r.finding.UID)
 			case byFinding[r.finding] == nil:

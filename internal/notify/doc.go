@@ -3,20 +3,64 @@
 
 // Package notify determines which notifications to send to a sink. Package sinkformat encodes them.
 //
-// A Finding's history stores facts about each ID, and its status stores how much each sink has been told. News is the difference between
-// the sink's current view of the facts and its view at that time, so a sink catches up even after a long outage:
+// A Finding's history stores facts about each entry, and its status stores how much each sink has received. News is the difference between
+// the sink's current view of the facts and its view at that time, so a sink catches up even after a long outage.
 //
-//	Target.Plan     the messages to send now, and the writes that need no message
-//	record          what a Finding stores for one sink
-//	viewer          what the sink's own policy makes of an ID's facts
-//	Message.Record  updates the sink's status after delivery
+// # Where to start
+//
+// Start with Target.Plan in target.go. It returns the messages to send now, and the writes that need no message. The notification
+// controller sends them, and then stores the results of Message.Record and Message.StatesAfterDelivery.
 //
 // Each kind of sink has one planner. Its plan method lists the steps, and its judge method returns a verdict about one Finding, whose reason
 // kubectl candor why prints:
 //
-//	programPlanner  Webhook and CloudEvents: one event for each changed Finding
-//	chatPlanner     Slack, Teams and email: one line for each changed ID, at once or in the daily message
-//	alertPlanner    Alertmanager: all open Findings, every five minutes
+//	programPlanner  program.go       Webhook and CloudEvents: one event for each changed Finding
+//	chatPlanner     chat.go          Slack, Teams and email: one line for each changed ID, at once or in the daily message
+//	alertPlanner    alertmanager.go  Alertmanager: all open Findings, every five minutes
+//
+// Read program.go first, with state.go and events.go, which all planners use. For chat, continue with news.go and judge.go for the messages
+// that are sent at once, daily.go and overview.go for the daily ones, and updates.go and followups.go for those about image updates.
+//
+// # Terms
+//
+// The glossary in docs/concepts/overview.md defines Finding, entry, sink, owner, run, step and proposal. These terms concern all sinks:
+//
+//	ID            the name of an entry, such as a CVE or a check; an item is an ID with its dates in one Finding's history
+//	chat          Slack, Teams and email, which people read; a program is a Webhook or CloudEvents sink
+//	recipient     a sink with its policy and its status, at one time
+//	cached        a Finding from the manager's cache, which lacks the IDs; a complete or whole Finding has them, and costs a request
+//	summary       a new sink's first message, which stands for all Findings that exist by then
+//	digest        the daily summary; without changes, a chat sink receives it only as a reminder
+//	state         the part of a Finding's status that causes an event about the whole Finding, such as its severity
+//	record        what a Finding stores for one sink: the last state that the sink received, and a time in the history
+//	known         what the sink is taken to have received, from a record or from its summary
+//	verdict       a planner's decision about one Finding: an event, or the reason why there is none
+//	silent event  an event that is recorded without a message
+//	view          an ID's severity, fix and exploit at one time, under the sink's own policy and minimum severity
+//	gain          a change between two views that makes an ID more urgent: an exploit, a higher severity or a fixed version
+//	held          an ID, severity or fix that a rescan of an unchanged image has lost, and that views keep for 7 days
+//	present       open or held
+//	inherited     a Finding that continues the history of an earlier one for the same image, as the next run of a Job does
+//	hidden        suppressed
+//	stage         how near an ID is to its deadline: on time, due soon or overdue
+//	storm         25 or more changes in quick succession, as after an update of the scanner's database
+//	offer         an ImageUpdate's proposal or trade-off
+//	receipt       the fields that the delivery of a message sets in the sink's status
+//
+// These concern only chat:
+//
+//	position       the time in a Finding's history up to which the sink has been notified
+//	knowledge      the merged views of one ID that the sink has received, from all of its Findings
+//	survey         a search of all of the sink's Findings for that knowledge
+//	line           one change to the IDs of one package, with the workloads that have it
+//	announcement   a line that the sink's status records, so that it outlasts deleted Findings
+//	all-clear      the line that an ID is fixed in all of the sink's workloads
+//	daily message  the digest, or for a sink without digests, a message with only the deferred changes and the changed steps
+//	deferral       the part of a record that leaves a Finding's changes to the next daily message
+//	overview       the counts in a summary or a digest
+//	task           the work that removes some IDs, as package nextstep ranks it; a sinkformat.Todo prints a task or a single step
+//	follow-up      a step that waits for a person, or its ending: a defect of the pull request, a decline or a withdrawal
+//	concern        something that a reminder repeats because it is overdue, exploited or unscanned
 //
 // # Design
 //

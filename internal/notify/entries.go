@@ -73,7 +73,8 @@ func (r *recipient) addDetails(e *pendingEvent) bool {
 		return true
 	}
 	changes, limit := r.changedEntries(details, e), maxEventEntries
-	if isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred; isInitial && len(changes) > maxInitialEntries {
+	isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred
+	if isInitial && len(changes) > maxInitialEntries {
 		limit = 0
 	}
 	e.Entries = slices.Clone(changes[:min(len(changes), limit)])
@@ -133,6 +134,7 @@ func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(ca
 		{candorv1alpha1.ChangeReturned, hasAppeared && item.Change == candorv1alpha1.ChangeReturned, ratingTime},
 		{candorv1alpha1.ChangeNew, hasAppeared && item.Change != candorv1alpha1.ChangeReturned, ratingTime},
 		{candorv1alpha1.ChangeEscalated, isPresent && before.rank != findings.Unknown && now.rank > before.rank, ratingTime},
+		// An old ID is new to the sink if a rating, a fix or an exploit has brought it into the view.
 		{candorv1alpha1.ChangeNew, isPresent && !before.isSelected && !hasAppeared, selectionTime},
 		{candorv1alpha1.ChangeFixAvailable, isPresent && now.hasFix && !before.hasFix, item.FixAvailableTime.Time},
 	} {

@@ -35,14 +35,16 @@ func (r *recipient) judgeState(f tracked) stateChange {
 	}
 	known := withoutHeldRank(r.lastNotifiedState(f), f.Finding, r.entriesNotifiedUntil(f))
 	event := eventSince(known, f.Finding, r.subscribesTo)
-	if event == "" && !f.isRecorded { // the sink does not subscribe to Created events
+	if event == "" && !f.isRecorded {
+		// A sink that does not subscribe to Created has no record of a new Finding, but must still receive its later changes.
 		known = previousStateOf(f.Finding)
 		event = eventSince(known, f.Finding, r.subscribesTo)
 	}
 	switch {
 	case event == "":
 		return stateChange{known: known, reason: r.whyNoStateChange(f)}
-	case event == candorv1alpha1.EventResolved && r.mayKnowProblem(f, known): // even if the severity has since decreased
+	case event == candorv1alpha1.EventResolved && r.mayKnowProblem(f, known):
+		// A sink that has received a problem also receives its end, even if the severity has since fallen below the sink's minimum.
 		return stateChange{known: known, event: event}
 	case event == candorv1alpha1.EventResolved, !r.isRelevant(f.Finding):
 		return stateChange{known: known, reason: belowMinimum}
@@ -57,6 +59,7 @@ func (r *recipient) mayKnowProblem(f tracked, known state) bool {
 	case known.isOpen():
 		return f.isRecorded || known.rank() >= r.minRank(f.Finding)
 	case f.isRecorded && known == unconfirmedRecurrence:
+		// The sink may have accepted the Recurred event without a response, and would then never see the problem end.
 		return true
 	default:
 		return r.isRelevant(f.Finding)
@@ -102,7 +105,8 @@ func (r *recipient) isNewToSink(f tracked) bool {
 		return f.record.state.isNew()
 	}
 	hasRecordedDelivery := f.isRecorded && !f.record.state.isNew()
-	return !hasRecordedDelivery && (f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding))
+	hasArrivedSinceSummary := f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding)
+	return hasArrivedSinceSummary && !hasRecordedDelivery
 }
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received.
@@ -136,8 +140,11 @@ func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized
 	case h == nil:
 		return summarized
 	case h.StartTime.Time.Before(policyCreated) && h.StartTime.Time.Before(summarized):
+		// The Finding is older than its policy, which was recreated. Its changes since shortly before then are news, however late the
+		// summary is.
 		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
 	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
+		// The summary did not wait for this Finding's first scan, so a change during the wait can be one that a restore has caught up on.
 		return summarized.Add(-maxSummaryDelay)
 	default:
 		return summarized

@@ -219,6 +219,7 @@ func (m *Message) addFollowUps(list []followUp, limit int) (postponed []followUp
 	for _, f := range list {
 		switch {
 		case slices.ContainsFunc(m.Steps, f.todo.IsSame):
+			// A listed step stands for this one too, which therefore needs only its record.
 		case len(m.Steps) < limit:
 			m.Steps = append(m.Steps, f.todo)
 		default:

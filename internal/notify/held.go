@@ -32,8 +32,8 @@ func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) st
 }
 
 // withoutHeldRank returns what a sink knows if another ID than the held one has just raised f's severity again, which is an escalation.
-// told is the time up to which the sink knows f's IDs.
-func withoutHeldRank(known state, f *candorv1alpha1.Finding, told time.Time) state {
+// notified is the time up to which the sink knows f's IDs.
+func withoutHeldRank(known state, f *candorv1alpha1.Finding, notified time.Time) state {
 	previous := previousStateOf(f)
 	rank := findings.RankOf(string(f.Status.Severity))
 	hasRisen := previous.isOpen() && previous.rank() < rank
@@ -42,7 +42,7 @@ func withoutHeldRank(known state, f *candorv1alpha1.Finding, told time.Time) sta
 	}
 	for _, s := range f.Spec.History.BySeverity {
 		isCause := s.Severity == f.Status.Severity && !s.ChangeTime.After(f.Status.LastChangeTime.Add(maxHistoryLead))
-		if isCause && s.ChangeTime.After(told) {
+		if isCause && s.ChangeTime.After(notified) {
 			known.status = previous.status
 		}
 	}

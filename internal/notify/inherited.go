@@ -50,7 +50,9 @@ func (r *recipient) inheritedState(f *candorv1alpha1.Finding, list []*candorv1al
 			latestTime, isLatestSuppressed = earlier.Status.FirstSeenTime.Time, lastOpenState(earlier).status == statusSuppressed
 		}
 		other := r.knownOpenState(earlier)
-		isFirstRunUnannounced = isFirstRunUnannounced || !isInherited(earlier) && other.status == ""
+		if isFirstRun := !isInherited(earlier); isFirstRun && other.status == "" {
+			isFirstRunUnannounced = true
+		}
 		if findings.RankOf(other.status) > findings.RankOf(known.status) {
 			known.status = other.status
 		}
@@ -62,8 +64,10 @@ func (r *recipient) inheritedState(f *candorv1alpha1.Finding, list []*candorv1al
 	}
 	switch {
 	case isLatestSuppressed:
+		// If f is not suppressed, the sink must receive that the suppression has ended.
 		known.status = statusSuppressed
 	case known.status == "" && isFirstRunUnannounced:
+		// The sink has missed the first run, or that run had another owner, so f is new to it.
 		return state{}
 	case known.status == "":
 		return current
@@ -83,7 +87,8 @@ func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
 func (r *recipient) knownOpenState(f *candorv1alpha1.Finding) state {
 	stored := r.track(f)
 	switch known := stored.record.state; {
-	case known.isOpen() && known.recurrences == "": // lastNotifiedState's guess for a Finding that ended before any delivery
+	case known.isOpen() && known.recurrences == "":
+		// Only lastNotifiedState makes such a state, as a guess for a Finding that ended before any delivery was confirmed.
 		return state{}
 	case stored.isRecorded && known.status != statusResolved:
 		return known

@@ -12,71 +12,91 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// A scanner reaches the workloads of a cluster one by one, but a person wants to read about a vulnerability once. A chat sink is therefore
-// notified in two steps: changeOf finds the change to an ID in one Finding, and judgeChange compares it with what the sink knows from all Findings.
+// This file decides which changes to an ID a chat sink receives at once.
+//
+// A scanner reaches the workloads of a cluster one by one, but a person wants to read about a vulnerability once. The decision therefore
+// has two steps. If the scanner finds a CVE in one workload today and in another tomorrow, changeOf returns NewsNew both times. judgeChange
+// confirms the first result, and leaves the second to the daily message, because the sink knows the CVE by then.
 
 // comparison compares one Finding with a chat sink's position in it.
 type comparison struct {
 	chatPlanner
-	viewer  viewer
-	finding *candorv1alpha1.Finding
-	told    position
+	viewer   viewer
+	finding  *candorv1alpha1.Finding
+	notified position
 	// wantsNewIDs is true if the sink subscribes to NewEntries, or to an event about the Finding as a whole that stands for its new IDs.
 	wantsNewIDs bool
 }
 
-// changeOf returns the most important change to an ID that the sink subscribes to, or "".
+// changeOf returns the most important change to an ID in one Finding since the sink's position. It returns "" if there is none, or if the
+// sink does not subscribe to it.
 func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	current := c.viewer.current(item)
 	switch {
 	case c.hasHiddenExploit(item):
+		// A suppressed ID is never selected, so this case must precede the next.
 		return sinkformat.NewsHiddenExploit
 	case !current.isSelected:
 		return ""
-	case !item.IsPresent(c.viewer.now) && !c.told.isBeforeClosing(c.finding, item): // the sink knows that the ID has left
+	case !item.IsPresent(c.viewer.now) && !c.notified.isBeforeClosing(c.finding, item):
+		// The ID had already left at the sink's position.
 		return ""
-	case item.IsFixed() && isMissingScan(c.finding) && c.finding.Spec.Observed != candorv1alpha1.OutcomeResolved: // only the cause has changed
+	case item.IsFixed() && isMissingScan(c.finding) && c.finding.Spec.Observed != candorv1alpha1.OutcomeResolved:
+		// A container without a scan has the cause as its ID. If another cause replaces that ID, the container is still not scanned.
 		return ""
 	case item.IsFixed() && c.receivesFixAt(c.finding, item.ClosedTime.Time):
 		return sinkformat.NewsFixed
 	case item.IsFixed():
 		return ""
 	case !c.viewer.isRecent(item):
+		// After an outage of over 7 days, an ID that came and went is no longer worth announcing as new.
 		return c.deletionOf(item)
 	case c.wantsNewIDs && c.isUnsuppressed(item):
 		return sinkformat.NewsUnsuppressed
-	case c.wantsNewIDs && c.hasAppeared(item): // also in a Job that has ended in the meantime
+	case c.wantsNewIDs && c.hasAppeared(item):
+		// The ID may be closed by now, because a Job can end before the message about it is due.
 		return sinkformat.NewsNew
 	default:
-		before := c.viewer.atPosition(item, c.told)
-		before.isExploited = before.isExploited || current.isExploited && c.isExploitInSummary(item)
+		before := c.viewer.atPosition(item, c.notified)
+		if current.isExploited && c.isExploitInSummary(item) {
+			before.isExploited = true
+		}
 		return cmp.Or(c.gainBetween(before, current), c.deletionOf(item))
 	}
 }
 
-// judgeChange returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the
+// judgeChange returns the change to announce at once for a result of changeOf, or "" if the daily message is enough. known is what the
 // sink knows about the ID from all of its Findings, and sent is what it has recently received.
 func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced) sinkformat.NewsChange {
 	gain := c.gainBetween(known.view, key.view)
 	recent := announced(newerThan(sent, history.ReturnWindow, c.now))
 	switch {
 	case key.change == sinkformat.NewsDeleted:
+		// A deletion fixes nothing, and asks nothing of the reader.
 		return ""
-	case key.change == sinkformat.NewsFixed && known.isPresent: // other workloads have the ID, or run an image that had it
+	case key.change == sinkformat.NewsFixed && known.isPresent:
+		// An all-clear would be false, because other workloads have the ID, or run an image that had it.
 		return ""
 	case key.change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixed
 	case key.change == sinkformat.NewsHiddenExploit && slices.Contains(known.suppressions, key.exploitHiddenBy):
+		// The sink has already been asked to review this Suppression, because of another workload.
 		return ""
 	case key.change == sinkformat.NewsHiddenExploit:
 		return sinkformat.NewsHiddenExploit
 	case sent.isAllClear():
+		// The sink's readers believe that the ID is gone, so the all-clear is taken back at once.
 		return sinkformat.NewsReturned
-	case !known.isSelected && len(recent) > 0 && key.isNewWorkload && !key.isExploited: // such as the next preview namespace
+	case !known.isSelected && len(recent) > 0 && key.isNewWorkload && !key.isExploited:
+		// The sink received the ID within 7 days, for Findings that were deleted since. Without this case, every preview namespace would
+		// announce the same ID.
 		return c.gainBetween(recent.view(), key.view)
-	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
+	case !known.isSelected:
+		// This is the ID's first workload, or the ID was gone everywhere for 7 days.
 		return key.change
-	case gain == "" && key.deployedTime.After(known.exploitFirstSeen): // older Pods have only been rescanned
+	case gain == "" && key.deployedTime.After(known.exploitFirstSeen):
+		// A deployment has brought a known exploit into a further workload. An older deployment is no news, because the scanner has only
+		// reached it late.
 		return sinkformat.NewsSpread
 	default:
 		return gain
@@ -98,19 +118,19 @@ func (c chatPlanner) gainBetween(before, after view) sinkformat.NewsChange {
 }
 
 func (c comparison) hasAppeared(item history.Item) bool {
-	return !c.viewer.told(item, c.told).isSelected || item.AppearanceTime().After(c.told.time)
+	return !c.viewer.notifiedView(item, c.notified).isSelected || item.AppearanceTime().After(c.notified.time)
 }
 
 // hasHiddenExploit reports whether an open ID has become exploited while suppressed, or has appeared that way.
 func (c comparison) hasHiddenExploit(item history.Item) bool {
-	isNew := c.viewer.exploitHiddenBy(item, c.viewer.now) != c.viewer.exploitHiddenBy(item, c.told.time)
+	isNew := c.viewer.exploitHiddenBy(item, c.viewer.now) != c.viewer.exploitHiddenBy(item, c.notified.time)
 	return isNew && item.Outcome == "" && c.subscribesTo(candorv1alpha1.EventExploited)
 }
 
 // isUnsuppressed reports whether the end of a suppression has brought the ID into the sink's view.
 func (c comparison) isUnsuppressed(item history.Item) bool {
 	_, reassigned := ownerChange(c.finding)
-	return item.SuppressionTime.After(cmp.Or(c.told.time, reassigned, c.finding.Spec.History.StartTime.Time))
+	return item.SuppressionTime.After(cmp.Or(c.notified.time, reassigned, c.finding.Spec.History.StartTime.Time))
 }
 
 func (c comparison) deletionOf(item history.Item) sinkformat.NewsChange {

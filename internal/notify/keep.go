@@ -46,13 +46,14 @@ func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.Sig
 
 func (r *recipient) keep(rules planner, f tracked) {
 	ahead, isNeeded := rules.recordAhead(f)
-	switch {
-	case isNeeded:
-	case rules.keepsStates() && r.wouldRepeatOnReturn(f):
+	if !isNeeded && rules.keepsStates() && r.wouldRepeatOnReturn(f) {
 		ahead = record{state: previousStateOf(f.Finding)}
-	default:
+		isNeeded = true
+	}
+	if !isNeeded {
 		return
 	}
+
 	if f.Status.NotifiedStates == nil {
 		f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
 	}
@@ -76,6 +77,7 @@ func (r *recipient) recordBefore(f tracked, e *pendingEvent) (record, bool) {
 	case e.IsAboutEntries():
 		return r.ifChanged(f, f.current, since)
 	case e.known.isResolved() && e.Type != candorv1alpha1.EventResolved:
+		// If the Finding ends again before the delivery is confirmed, this record lets the sink receive that end.
 		return r.ifChanged(f, unconfirmedRecurrence, since)
 	default:
 		return r.ifChanged(f, e.known, since)

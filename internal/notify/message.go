@@ -233,6 +233,7 @@ func (e pendingEvent) stateAfter(now time.Time) FindingState {
 	current := keepHeld(e.known, e.current, e.source, now)
 	switch {
 	case !current.isOpen():
+		// Only an open Finding can be escalated, so no other needs lastDecrease.
 	case current.rank() < e.known.rank():
 		current.lastDecrease = formatTime(e.Time)
 	default:

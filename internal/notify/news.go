@@ -47,10 +47,11 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 			result.completeUntil = earlier(result.completeUntil, later(e.Time, c.now.Add(-maxStormDelay)))
 			continue
 		}
-		f, told := details.Finding, c.positionOfEvent(e)
-		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: told, wantsNewIDs: c.wantsNewIDs(e, told)}
-		changes.add(details, told, changesIn(f, compared.changeOf))
-		all.addPending(f, told)
+		f, notified := details.Finding, c.positionOfEvent(e)
+		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, notified: notified}
+		compared.wantsNewIDs = c.wantsNewIDs(e, notified)
+		changes.add(details, notified, changesIn(f, compared.changeOf))
+		all.addPending(f, notified)
 		result.events = append(result.events, e)
 	}
 	deadlines := all.findDeadlines(delay)
@@ -68,8 +69,9 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	countAwaitedRescans(result.lines, all.findings)
 	for i := range result.events {
 		e := &result.events[i]
-		if hasDailyChanges := deferred.Has(e.UID) || c.leavesChangesToDigest(); hasDailyChanges && !e.deferral.isSet() {
-			e.deferral = deferral{told: c.forDigest().positionOf(c.track(e.source)), time: c.now}
+		hasDailyChanges := deferred.Has(e.UID) || c.leavesChangesToDigest()
+		if hasDailyChanges && !e.deferral.isSet() { // An earlier deferral already covers these changes.
+			e.deferral = deferral{notified: c.forDigest().positionOf(c.track(e.source)), time: c.now}
 		}
 	}
 	result.coversDeadlines = deadlines.hasMoved
@@ -78,12 +80,12 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 }
 
 // wantsNewIDs reports whether the sink subscribes to NewEntries, or e stands for its Finding's new IDs.
-func (c chatPlanner) wantsNewIDs(e pendingEvent, told position) bool {
+func (c chatPlanner) wantsNewIDs(e pendingEvent, notified position) bool {
 	switch e.Type {
 	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated, candorv1alpha1.EventSuppressionEnded:
 		return true
 	default:
-		hasMissedCreation := told.isNew && c.subscribesTo(candorv1alpha1.EventCreated)
+		hasMissedCreation := notified.isNew && c.subscribesTo(candorv1alpha1.EventCreated)
 		return hasMissedCreation || c.subscribesTo(candorv1alpha1.EventNewEntries)
 	}
 }

@@ -62,7 +62,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	}
 	o, since := c.newOverview(list), c.digestStart()
 	for _, alike := range c.groupAlike(list, since) {
-		if isMissingScan(alike[0]) { // Scans counts the containers
+		if isMissingScan(alike[0]) { // The line about the scans counts these containers, which have failed no check.
 			continue
 		}
 		whole, isRead := c.ReadFinding(alike[0])
@@ -180,8 +180,10 @@ func (c chatPlanner) groupAlike(list []*candorv1alpha1.Finding, since time.Time)
 		key := [2]string{f.Spec.Source.Provider, h.Digest}
 		switch i, isKnown := indexes[key]; {
 		case h.ChangeTime.After(since), isPast(f.Status.DueTime, c.now), history.HeldRank(h, c.now) != findings.Unknown:
+			// Which IDs are new, overdue or held differs between the workloads of one image.
 			groups = append(groups, []*candorv1alpha1.Finding{f})
 		case h.Digest == "":
+			// The Finding has no open ID to count.
 		case isKnown:
 			groups[i] = append(groups[i], f)
 		default:

@@ -58,17 +58,19 @@ func (t Target) setOwnerNamespaces(messages []Message, list []*candorv1alpha1.Fi
 	current := sets.New[string]()
 	ended := sets.New[string]()
 	for _, f := range list {
-		switch {
-		case !slices.Contains(t.Sink.Owners, f.Owner()):
-		case verify.HasEnded(f.Status.VerificationOutcome):
+		if !slices.Contains(t.Sink.Owners, f.Owner()) {
+			continue
+		}
+
+		if verify.HasEnded(f.Status.VerificationOutcome) {
 			ended.Insert(f.Namespace)
-		default:
+		} else {
 			current.Insert(f.Namespace)
 		}
 	}
 
 	namespaces := sets.List(current)
-	if len(namespaces) == 0 { // otherwise, the team may have left these namespaces
+	if len(namespaces) == 0 { // A team may have lost its access to a namespace whose Findings have ended, so those are the last resort.
 		namespaces = sets.List(ended)
 	}
 	for i := range messages {

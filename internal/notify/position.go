@@ -11,16 +11,16 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// position is how much a chat sink has been told about a Finding.
+// position is the point in a Finding's history up to which a chat sink has been notified.
 type position struct {
-	// isNew is true if the sink has been told nothing, because the Finding is new or has a new owner.
+	// isNew is true if the sink has received nothing about the Finding, which is new or has a new owner.
 	isNew bool
-	// time is the time in the Finding's history up to which the sink has been told.
+	// time is the time in the Finding's history up to which the sink has been notified.
 	time time.Time
 	// start is the time of the sink's summary or of the Finding's last change of owner. The sink knows no ID that had left by then.
 	start time.Time
-	// untoldExploits lists exploited IDs that the sink has not been told about. Earlier versions recorded no time for those.
-	untoldExploits []string
+	// pendingExploits lists exploited IDs that the sink has not received. Earlier versions recorded no time for those.
+	pendingExploits []string
 }
 
 func (c chatPlanner) positionOf(f tracked) position {
@@ -35,11 +35,11 @@ func (c chatPlanner) positionOf(f tracked) position {
 }
 
 func (c chatPlanner) positionOfEvent(e pendingEvent) position {
-	told := c.positionOf(c.track(e.source))
+	notified := c.positionOf(c.track(e.source))
 	if e.Type == candorv1alpha1.EventExploited {
-		told.untoldExploits = e.Exploited
+		notified.pendingExploits = e.Exploited
 	}
-	return told
+	return notified
 }
 
 // isBeforeClosing reports whether an item of f was closed after the position. What ended under a previous owner does not count.
@@ -51,8 +51,9 @@ func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) 
 	return item.ClosedTime.After(p.time)
 }
 
-// told returns what the sink has been told about an item. An ID that has returned within 7 days counts as told.
-func (v viewer) told(item history.Item, p position) view {
+// notifiedView returns the view of an item that the sink has received, or the zero view. An ID that has returned within 7 days counts as
+// received.
+func (v viewer) notifiedView(item history.Item, p position) view {
 	appeared := later(item.AppearanceTime(), item.OpenedTime.Time)
 	if item.AbsenceStart().After(p.start) {
 		appeared = item.FirstSeenTime.Time
@@ -61,8 +62,8 @@ func (v viewer) told(item history.Item, p position) view {
 	if p.isNew || hadLeft || appeared.After(p.time) || item.SuppressionTime.After(p.time) {
 		return view{}
 	}
-	if told := v.atPosition(item, p); told.isSelected {
-		return told
+	if notified := v.atPosition(item, p); notified.isSelected {
+		return notified
 	}
 	return view{}
 }
@@ -70,7 +71,7 @@ func (v viewer) told(item history.Item, p position) view {
 // atPosition is like at for a sink's position.
 func (v viewer) atPosition(item history.Item, p position) view {
 	earlier := v.at(item, p.time)
-	if item.ExploitedTime.IsZero() && slices.Contains(p.untoldExploits, item.ID) {
+	if item.ExploitedTime.IsZero() && slices.Contains(p.pendingExploits, item.ID) {
 		earlier.isExploited = false
 	}
 	return earlier

@@ -59,8 +59,11 @@ func (g programPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
 // list. Created and Resolved remain, with a mark.
 func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
+	if !e.isAboutInheritedState() {
+		return e
+	}
+
 	switch {
-	case !e.isAboutInheritedState():
 	case e.Type == candorv1alpha1.EventResolved:
 		e.Inherited = isInheritedAndGone(e.source)
 	case e.known.isNew() && e.Type == candorv1alpha1.EventCreated:
@@ -68,6 +71,7 @@ func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.
 		e = g.withKnownState(e, e.known)
 		e.Inherited = true
 	case e.known.isNew():
+		// The sink does not subscribe to Created, so it receives only what differs from the earlier Findings.
 		e = g.withKnownState(e, g.inheritedState(e.source, list))
 		e.omitsReturned = true
 	}

@@ -36,8 +36,8 @@ type record struct {
 // deferral records that a Finding has changes for a chat sink's next daily message. It ends with that message, which therefore writes no
 // Finding.
 type deferral struct {
-	// told is the sink's position before these changes.
-	told position
+	// notified is the sink's position before these changes.
+	notified position
 	// time is when the first of them was deferred.
 	time time.Time
 }
@@ -50,7 +50,7 @@ func parseRecord(stored candorv1alpha1.NotifiedState) record {
 	r := record{state: parseState(candorv1alpha1.NotifiedState(stateText)), entriesTime: parseTime(entriesText)}
 	if isDeferred {
 		deferred, notified, wasNotified := strings.Cut(deferralText, "/")
-		r.deferral = deferral{time: parseTime(deferred), told: position{isNew: !wasNotified, time: parseTime(notified)}}
+		r.deferral = deferral{time: parseTime(deferred), notified: position{isNew: !wasNotified, time: parseTime(notified)}}
 	}
 	return r
 }
@@ -63,8 +63,8 @@ func (r record) format() candorv1alpha1.NotifiedState {
 	if r.deferral.isSet() {
 		text += deferralPrefix + formatTime(r.deferral.time)
 	}
-	if r.deferral.isSet() && !r.deferral.told.isNew {
-		text += "/" + formatTime(r.deferral.told.time)
+	if r.deferral.isSet() && !r.deferral.notified.isNew {
+		text += "/" + formatTime(r.deferral.notified.time)
 	}
 	return candorv1alpha1.NotifiedState(text)
 }
@@ -95,7 +95,7 @@ func StateOf(s *candorv1alpha1.FindingStatus) candorv1alpha1.NotifiedState {
 
 func previousStateOf(f *candorv1alpha1.Finding) state { return parseState(f.Status.PreviousState) }
 
-// suppressedPosition tells how much a sink knows of what is hidden in a Finding.
+// suppressedPosition is like position for the IDs that Suppressions hide in a Finding.
 type suppressedPosition struct {
 	// entries is a time in the Finding's history.
 	entries time.Time

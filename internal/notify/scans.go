@@ -49,6 +49,8 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 	isOld := func(s coverage.Scans) bool {
 		return s.Current+s.Outdated > 0 && timeRemaining(s.Earliest, maxFirstScan, c.now) == 0
 	}
+
+	// The wait ends once the scanner has written no report for a while.
 	patience := timeRemaining(own.Latest, maxScanPause, c.now)
 	if own.Current == 0 {
 		patience = timeRemaining(start, maxFirstReport, c.now)
@@ -58,6 +60,7 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 	}
 	switch unsettled := max(timeRemaining(own.Latest, quietPeriod, c.now), c.quietDelay(list, metav1.Time{})); {
 	case isOld(own), patience == 0, timeRemaining(start, maxFirstScan, c.now) == 0:
+		// The first pass is long over, has stalled, or has had its time.
 		return 0
 	case unsettled > 0:
 		return unsettled

@@ -117,22 +117,28 @@ func eventBetween(known, current state, isSubscribed func(candorv1alpha1.EventTy
 	hasRecurred := current.recurrences != known.recurrences
 	if !isOpen {
 		cameAndWent := known.status == statusResolved && hasRecurred
-		hasEnded := current.status == statusResolved && (wasOpen || cameAndWent)
-		if hasEnded && isSubscribed(candorv1alpha1.EventResolved) {
+		hadProblem := wasOpen || cameAndWent
+		if current.isResolved() && hadProblem && isSubscribed(candorv1alpha1.EventResolved) {
 			return candorv1alpha1.EventResolved
 		}
 		return ""
 	}
+
+	wentAndCame := wasOpen && hasRecurred
+	isExploitBack := current.exploited != "" && hasRecurred
+	isOverdueForLaterDeadline := current.isOverdue() && current.deadline.isAfter(known.deadline)
+	hasBecomeOverdue := current.isOverdue() && !known.isOverdue()
+
 	for _, change := range []struct {
 		event       candorv1alpha1.EventType
 		hasHappened bool
 	}{
 		{candorv1alpha1.EventCreated, known.status == ""},
-		{candorv1alpha1.EventRecurred, known.status == statusResolved || wasOpen && hasRecurred},
+		{candorv1alpha1.EventRecurred, known.status == statusResolved || wentAndCame},
 		{candorv1alpha1.EventSuppressionEnded, known.status == statusSuppressed || current.suppressionEnd != known.suppressionEnd},
 		{candorv1alpha1.EventEscalated, wasOpen && findings.RankOf(current.status) > findings.RankOf(known.status)},
-		{candorv1alpha1.EventExploited, current.exploited != "" && hasRecurred || current.exploited > known.exploited},
-		{candorv1alpha1.EventOverdue, current.isOverdue() && (!known.isOverdue() || current.deadline.isAfter(known.deadline))},
+		{candorv1alpha1.EventExploited, isExploitBack || current.exploited > known.exploited},
+		{candorv1alpha1.EventOverdue, hasBecomeOverdue || isOverdueForLaterDeadline},
 		{candorv1alpha1.EventDueSoon, !current.isOverdue() && current.deadline.isAfter(known.deadline)},
 	} {
 		if change.hasHappened && isSubscribed(change.event) {

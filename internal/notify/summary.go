@@ -91,19 +91,21 @@ func (r *recipient) setSummaryTimes(status *candorv1alpha1.SinkStatus) {
 func (r *recipient) summarize(findings []*candorv1alpha1.Finding) sinkformat.Summary {
 	s := sinkformat.Summary{BySeverity: map[candorv1alpha1.Severity]int{}}
 	for _, f := range findings {
-		switch {
-		case !r.isRelevant(f) || !verify.IsOpen(f.Status.VerificationOutcome):
-		case isSuppressed(f):
+		if !r.isRelevant(f) || !verify.IsOpen(f.Status.VerificationOutcome) {
+			continue
+		}
+		if isSuppressed(f) {
 			s.Suppressed++
-		default:
-			s.Open++
-			s.BySeverity[f.Status.Severity]++
-			if f.Status.ExploitedDate != "" {
-				s.Exploited++
-			}
-			if meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue) {
-				s.Overdue++
-			}
+			continue
+		}
+
+		s.Open++
+		s.BySeverity[f.Status.Severity]++
+		if f.Status.ExploitedDate != "" {
+			s.Exploited++
+		}
+		if meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue) {
+			s.Overdue++
 		}
 	}
 	return s

@@ -98,7 +98,9 @@ func (r *recipient) pendingSuppressedEvents(list []*candorv1alpha1.Finding, star
 // knownSuppressedPosition returns the position up to which the sink is assumed to know f's suppressed IDs.
 func (r *recipient) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppressedPosition, start time.Time) suppressedPosition {
 	repair := func(until, latest time.Time) time.Time {
-		if isInFuture := until.After(r.now) && until.After(latest); until.IsZero() || isInFuture {
+		// A time that a wrong clock has stored would hide all Suppressions until then.
+		isInFuture := until.After(r.now) && until.After(latest)
+		if until.IsZero() || isInFuture {
 			return sinceFirstScan(f, start)
 		}
 		return until
@@ -195,12 +197,15 @@ func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule
 	}
 	var items []history.Item
 	for _, item := range history.OpenEntries(h) {
+		// Each run of a suppressed Job opens the ID again, which must not announce the same Suppression again.
 		hasReturnedSuppressed := wasSuppressed[item.ID] && item.SuppressionTime.Equal(&item.FirstSeenTime)
 		hasBegun := item.SuppressionTime.After(since) && !hasReturnedSuppressed
 		hasEscalated := item.Change == candorv1alpha1.ChangeEscalated && item.ChangeTime.After(since)
 		if isNews := hasBegun || hasEscalated || hasNewRule(item.ID); !item.Suppressed || !isNews {
 			continue
 		}
+
+		// No view selects a suppressed ID, but the question is whether the sink would have received it otherwise.
 		item.Suppressed = false
 		if isExploited[history.Key(item.ID)] { // the history does not record this while the ID is suppressed
 			item.ExploitedTime.Time = r.now

@@ -36,14 +36,15 @@ type recollection struct {
 
 // version holds the inputs of a recollection that the manager's cache has.
 type version struct {
-	history, told, start, due int64
-	isNew                     bool
+	history, notified, start, due int64
+	isNew                         bool
 }
 
-func versionOf(f *candorv1alpha1.Finding, told position) version {
+func versionOf(f *candorv1alpha1.Finding, notified position) version {
 	changed := EntriesTime(f).Unix()
 	return version{
-		history: changed, told: min(told.time.Unix(), changed), start: told.start.Unix(), due: f.Status.DueTime.Unix(), isNew: told.isNew,
+		history: changed, notified: min(notified.time.Unix(), changed), start: notified.start.Unix(),
+		due: f.Status.DueTime.Unix(), isNew: notified.isNew,
 	}
 }
 
@@ -59,13 +60,13 @@ func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(),
 
 // standing describes an ID that one Finding has, or has had within 7 days. It need not be in the sink's view.
 type standing struct {
-	told view
+	notified view
 	// isPresent is true if the ID is open or held.
 	isPresent    bool
 	isSuppressed bool
-	// hasUntoldFix is true if a later delivery reports that the ID was fixed. Until then, it is not fixed everywhere.
-	hasUntoldFix bool
-	period       deadline.Period
+	// hasPendingFix is true if a later delivery reports that the ID was fixed. Until then, it is not fixed everywhere.
+	hasPendingFix bool
+	period        deadline.Period
 	// absenceStart is set for an ID that has returned within 7 days.
 	closedTime, absenceStart time.Time
 	// fixedFirstSeen is the time when a fixed ID had appeared. It is zero for other IDs.
@@ -113,8 +114,8 @@ func (c chatPlanner) newSurvey(list []*candorv1alpha1.Finding) *survey {
 		c.News = &NewsMemory{}
 	}
 	s := &survey{chatPlanner: c, pending: map[types.UID][]idGroup{}, fresh: sets.New[types.UID](), deadlinesTime: c.now}
-	if told := c.status.DeadlinesTime.Time; !told.IsZero() && !told.After(c.now) {
-		s.deadlinesTime = told
+	if notified := c.status.DeadlinesTime.Time; !notified.IsZero() && !notified.After(c.now) {
+		s.deadlinesTime = notified
 		s.hasDeadlinesTime = true
 	}
 	remembered := make(map[types.UID]recollection, len(c.News.byFinding))
@@ -136,12 +137,12 @@ func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
 }
 
 // addPending adds a complete Finding that has an event. It also remembers what the sink will know after the delivery.
-func (s *survey) addPending(f *candorv1alpha1.Finding, told position) {
-	s.pending[f.UID] = s.recollect(f, told).groups
+func (s *survey) addPending(f *candorv1alpha1.Finding, notified position) {
+	s.pending[f.UID] = s.recollect(f, notified).groups
 	for i := range s.pending[f.UID] {
-		s.pending[f.UID][i].hasUntoldFix = false
+		s.pending[f.UID][i].hasPendingFix = false
 	}
-	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f), start: told.start})
+	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f), start: notified.start})
 }
 
 // groupsOf returns the IDs of a cached Finding.
@@ -197,8 +198,8 @@ func (s *survey) prefetch(isNeeded func(*candorv1alpha1.Finding) bool) {
 	s.ListFindings(unknown, s.remember)
 }
 
-func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollection {
-	r := recollection{version: versionOf(f, told)}
+func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recollection {
+	r := recollection{version: versionOf(f, notified)}
 	v, policies := s.viewerOf(f), s.Policies.For(findings.IdentityOf(f))
 	ids := map[standing][]string{}
 	keyOf := newsKey(f)
@@ -210,12 +211,12 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 		key := standing{isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(), closedTime: item.ClosedTime.Time}
 		key.isSuppressed = item.Suppressed
 		if v.current(item).isSelected {
-			key.told = v.told(item, told)
+			key.notified = v.notifiedView(item, notified)
 			key.period = deadline.PeriodForItem(policies, f, item)
-			key.hasUntoldFix = item.IsFixed() && told.isBeforeClosing(f, item)
+			key.hasPendingFix = item.IsFixed() && notified.isBeforeClosing(f, item)
 		}
-		key.told.exploitHiddenBy = v.exploitHiddenBy(item, told.time)
-		if key.told.isExploited {
+		key.notified.exploitHiddenBy = v.exploitHiddenBy(item, notified.time)
+		if key.notified.isExploited {
 			key.exploitFirstSeen = item.FirstSeenTime.Time
 		}
 		if item.IsFixed() {
@@ -246,7 +247,8 @@ func (s *survey) lookUp(ids []string) map[string]knowledge {
 	sources := sets.New[knowledgeSource]()
 	for _, f := range s.findings {
 		for _, g := range s.groupsOf(f) {
-			sources.Insert(knowledgeSource{g.ids, g.told, g.isPresent || g.hasUntoldFix, s.notifiedStage(f, g.standing), g.exploitFirstSeen})
+			isPresent := g.isPresent || g.hasPendingFix
+			sources.Insert(knowledgeSource{g.ids, g.notified, isPresent, s.notifiedStage(f, g.standing), g.exploitFirstSeen})
 		}
 	}
 	for source := range sources {

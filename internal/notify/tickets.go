@@ -59,6 +59,7 @@ func (m *AlertMemory) complete(alerts []sinkformat.Alert, lifetime time.Duration
 	for _, id := range slices.Sorted(maps.Keys(m.sent)) {
 		switch earlier := m.sent[id]; {
 		case now.Sub(earlier.lastFiring) > lifetime, !isListed[id] && m.hasDelivered(earlier.lastFiring):
+			// The alert has expired in Alertmanager, or all replicas have received its end.
 			delete(m.sent, id)
 		case !isListed[id]:
 			resolved = append(resolved, resolvedAlert(earlier.labels, nil, earlier.lastFiring, now))
@@ -75,7 +76,10 @@ func (m *AlertMemory) hasDelivered(end time.Time) bool {
 // hasOwnerLabel reports whether the sink's alerts have the label owner. Two sinks for different owners can share an Alertmanager, so
 // without the label, a sink must not resolve the alert of a Finding that it has lost.
 func (a alertPlanner) hasOwnerLabel() bool {
-	return a.hasTickets() || a.Sink.Alerts != nil && SelectsByOwner(&a.Sink)
+	if a.Sink.Alerts == nil {
+		return false
+	}
+	return a.hasTickets() || SelectsByOwner(&a.Sink)
 }
 
 func (a alertPlanner) hasTickets() bool { return a.Sink.Alerts != nil && a.Sink.Alerts.Tickets }

@@ -118,19 +118,25 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		step := nextstep.Of(u)
 		isDeclined := step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer())
 		switch {
-		case isKnown && r.status.LinksStartTime.IsZero(): // versions before 0.11.0 did not record whether a message had the link
+		case isKnown && r.status.LinksStartTime.IsZero():
+			// Versions before 0.11.0 did not record whether a message had the link, and an upgrade must not repeat it.
 			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
 			continue
-		case !isChat && u.Status.TradeOff != nil: // a program may deploy whatever it receives
+		case !isChat && u.Status.TradeOff != nil:
+			// A program may deploy whatever it receives, but a trade-off needs a person's decision.
 			continue
-		case isChat && step.AwaitsRollout: // the digest has it if the rollout needs a person
+		case isChat && step.AwaitsRollout:
+			// Git already has the version. If the rollout needs a person, the digest reports that.
 			continue
 		case isDeclined && !lacksLink(link, r.Updates, r.key):
+			// A declined version is proposed again only if it has since become the fix for a new exploit.
 			continue
 		case isChat && isBeingReplaced(u, step):
+			// The message waits for the new pull request, because the link to the old one would be useless.
 			plan.checkWithin(max(r.GroupingDelay, changingRecheck))
 			continue
-		case step.Reason == candorv1alpha1.ReasonNoProposal: // the pull request follows
+		case step.Reason == candorv1alpha1.ReasonNoProposal:
+			// The pull request controller has not seen the proposal yet. A short wait lets the message have the link.
 			unfinished = append(unfinished, u)
 		}
 
@@ -155,7 +161,7 @@ func isWorthAwaiting(unfinished []*candorv1alpha1.ImageUpdate, pending []sinkfor
 	})
 }
 
-// viewOf gives chat the version of another tool's pull request as the offer, unless chat has already been told of Candor's own.
+// viewOf gives chat the version of another tool's pull request as the offer, unless chat has already received Candor's own.
 func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	linked := imageupdate.WithLinkedOffer(u)
 	if linked == u || !sinkformat.FormatOf(r.Sink).IsChat {
@@ -164,7 +170,9 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 
 	j := judgment.ReadRecorded(u)
 	switch {
-	case j.IsWarning() && !j.AwaitsJudgment(): // an upgrade must not announce Candor's own version as well
+	case j.IsWarning() && !j.AwaitsJudgment():
+		// The other tool's pull request must not be merged. One that only lacks its judgment, as after an upgrade, stays the offer, because
+		// the sink would otherwise receive Candor's own version as well.
 		return u
 	case u.Status.Offer() != nil && isNotified(u, u.Status.Offer(), r.Updates, r.key):
 		return u
@@ -212,7 +220,8 @@ func isNotified(u *candorv1alpha1.ImageUpdate, offer *candorv1alpha1.Candidate, 
 	}
 	for i := range all {
 		isSameImage := all[i].Namespace == u.Namespace && all[i].Spec.Image == u.Spec.Image
-		if sharesOffer := offer.Chart != nil || isSameImage; sharesOffer && hasRecord(&all[i]) {
+		sharesOffer := offer.Chart != nil || isSameImage
+		if sharesOffer && hasRecord(&all[i]) {
 			return true
 		}
 	}

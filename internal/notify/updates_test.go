@@ -136,7 +136,7 @@ func TestAProposalWaitsForTheCheckInGit(t *testing.T) {
 	g.Expect(updateMessages(target, updates, now.Add(maxScanDelay))).To(HaveLen(1))
 }
 
-func TestOnlyChatIsToldOfAnotherToolsVersionOutsideTheScope(t *testing.T) {
+func TestOnlyChatReceivesAnotherToolsVersionOutsideTheScope(t *testing.T) {
 	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
 	u := newProposal("nginx", now.Add(-time.Minute))
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)

@@ -178,13 +178,13 @@ const releasedHistory = `{"digest": "0123456789abcdef", "startTime": "2026-02-20
 
 func TestAnUpgradeAnnouncesNothingAgainAndDeliversWhatWasWaiting(t *testing.T) {
 	const (
-		told      = "CRITICAL/0//2026-03-01/2026-02-27!;entries=2026-03-01T11:50:00Z"
+		notified  = "CRITICAL/0//2026-03-01/2026-02-27!;entries=2026-03-01T11:50:00Z"
 		olderIDs  = "CRITICAL/0//2026-03-01/2026-02-27!;entries=2026-03-01T11:10:00Z"
 		noExploit = "CRITICAL/0///2026-02-27!;entries=2026-03-01T11:50:00Z"
 		notLate   = "CRITICAL/0//2026-03-01/2026-02-27;entries=2026-03-01T11:50:00Z"
 	)
 	for state, want := range map[candorv1alpha1.NotifiedState]struct{ chat, program string }{
-		told:      {},
+		notified:  {},
 		olderIDs:  {"CVE-3 Escalated, CVE-4 New, CVE-5 FixAvailable", "CVE-3 Escalated, CVE-4 New, CVE-5 FixAvailable"},
 		noExploit: {"CVE-1 Exploited", "web Exploited"},
 		notLate:   {"CVE-1 Overdue, CVE-3 Overdue, CVE-2 Overdue", "web Overdue"},

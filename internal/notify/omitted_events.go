@@ -68,22 +68,23 @@ func (c chatPlanner) digestDeferral(f *candorv1alpha1.Finding) deferral {
 	if stored.record.deferral.isSet() || !c.leavesChangesToDigest() || receivesDeadlines || stored.current.stage() == onTime {
 		return stored.record.deferral
 	}
-	return deferral{told: position{time: EntriesTime(f)}, time: c.status.LastDigestTime.Time}
+	return deferral{notified: position{time: EntriesTime(f)}, time: c.status.LastDigestTime.Time}
 }
 
-// nameUntold renames the daily changes that are news to the sink, such as a first sighting that would read "also found". It returns false
-// if a Finding could not be read. before must have the positions of the deferrals.
-func (c chatPlanner) nameUntold(changes *changeSet, before *survey, list []*candorv1alpha1.Finding, sent map[string]announced) bool {
+// renameOmittedNews renames the daily changes that are news to the sink, such as a first sighting that would read "also found". It returns
+// false if a Finding could not be read. before must have the positions of the deferrals.
+func (c chatPlanner) renameOmittedNews(changes *changeSet, before *survey, list []*candorv1alpha1.Finding, sent map[string]announced) bool {
 	known := before.lookUp(changes.ids())
 	before.addUnrecorded(known, changes.allClears(known), list)
 	changes.keep(func(key changeKey) sinkformat.NewsChange {
 		daily := key.change
-		key.change = c.untoldChange(daily, sent[key.id])
+		key.change = c.omittedChange(daily, sent[key.id])
 		var judged sinkformat.NewsChange
 		if key.change != "" {
 			judged = before.judgeChange(key, known[key.id], sent[key.id])
 		}
-		if daily == sinkformat.NewsReached && key.isDeleted { // a Job has come and gone
+		if daily == sinkformat.NewsReached && key.isDeleted {
+			// A Job that has come and gone is listed only if its ID is news, because a nightly Job would otherwise be in every digest.
 			return judged
 		}
 		return cmp.Or(judged, daily)
@@ -91,11 +92,12 @@ func (c chatPlanner) nameUntold(changes *changeSet, before *survey, list []*cand
 	return !before.isIncomplete
 }
 
-// untoldChange returns the change that a daily one would be in an ID's first or last workload, or "" if the sink receives that at once.
-func (c chatPlanner) untoldChange(daily sinkformat.NewsChange, sent announced) sinkformat.NewsChange {
+// omittedChange returns the change that a daily one would be in an ID's first or last workload, or "" if the sink receives that at once.
+func (c chatPlanner) omittedChange(daily sinkformat.NewsChange, sent announced) sinkformat.NewsChange {
 	wasSentToday := slices.ContainsFunc(sent, func(a candorv1alpha1.Announcement) bool {
 		change := sinkformat.NewsChange(a.Change)
-		return a.Time.After(c.status.LastDigestTime.Time) && (change == sinkformat.NewsNew || change == sinkformat.NewsReturned)
+		isAppearance := change == sinkformat.NewsNew || change == sinkformat.NewsReturned
+		return isAppearance && a.Time.After(c.status.LastDigestTime.Time)
 	})
 	hasAppeared := daily == sinkformat.NewsReached || daily == sinkformat.NewsAdded
 	switch {
@@ -108,9 +110,9 @@ func (c chatPlanner) untoldChange(daily sinkformat.NewsChange, sent announced) s
 	}
 }
 
-// addUntoldEvents adds the changes to exposed secrets, signals and other Findings that a sink receives one by one. It returns false if
+// addOmittedEvents adds the changes to exposed secrets, signals and other Findings that a sink receives one by one. It returns false if
 // a Finding could not be read.
-func (c chatPlanner) addUntoldEvents(m *Message, list []*candorv1alpha1.Finding) bool {
+func (c chatPlanner) addOmittedEvents(m *Message, list []*candorv1alpha1.Finding) bool {
 	all := c.forDigest()
 	judge := func(f tracked) verdict {
 		if isSentByID(f.Finding) || c.judge(f).event != nil {

@@ -32,7 +32,7 @@ func (s *scanner) nextDigest() []string {
 	return s.deliverAfter(day)
 }
 
-func TestADigestNamesEachUntoldChangeOnce(t *testing.T) {
+func TestADigestNamesEachOmittedChangeOnce(t *testing.T) {
 	s := newDigestChannel(t, []string{backlog})
 	s.scan("api", backlog, "CVE-1 HIGH unfixed", "CVE-2 CRITICAL exploited curl")
 	s.Expect(s.nextDigest()).To(Equal([]string{"CVE-2 New", "CVE-1 New"}))
