@@ -68,7 +68,8 @@ func TestTheCommandNamesAFindingThatHasTheNamedID(t *testing.T) {
 	s.scan("web", backlog, "CVE-2 HIGH")
 	s.deliver()
 
-	s.Expect(s.lastText()).To(And(ContainSubstring("CVE-2, CVE-1 are new"), HaveSuffix("remove CVE-2, run kubectl candor fix web -n team-a")))
+	s.Expect(s.lastText()).To(And(ContainSubstring("CVE-2, CVE-1 are new"),
+		HaveSuffix("remove CVE-2, run kubectl candor fix web -n team-a")))
 }
 
 func TestADeadlineLinksThePullRequestThatWouldMeetIt(t *testing.T) {

@@ -97,6 +97,8 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 	state := fmt.Sprint(step.State, step.IsTradeOff, step.PullRequest, defect, step.RolloutKey())
 	if step.Candidate == nil { // The step is advice or a failed search, which only the reason identifies.
 		state += step.Reason
+	} else if step.Candidate.Unconfirmed != nil { // A later scan can add this warning to a proposal that the sink has received.
+		state += "unconfirmed"
 	}
 	f.stepRecord = stepRecord{subjectOf(u, step.Candidate), hash(state)[:stateLength]}
 
@@ -171,8 +173,7 @@ func (r *recipient) listWithdrawals(u *candorv1alpha1.ImageUpdate, received step
 	var list []followUp
 	for i := range u.Status.Candidates {
 		c := &u.Status.Candidates[i]
-		isUnusable := imageupdate.IsRefused(c) || imageupdate.IsUnavailable(*c)
-		if !isUnusable || !r.hasReceived(u, c, received) {
+		if !isDisproved(c) || !r.hasReceived(u, c, received) {
 			continue
 		}
 
@@ -183,6 +184,11 @@ func (r *recipient) listWithdrawals(u *candorv1alpha1.ImageUpdate, received step
 		})
 	}
 	return list
+}
+
+// isDisproved is false after a scan that has merely failed, because the next one can confirm the proposal.
+func isDisproved(c *candorv1alpha1.Candidate) bool {
+	return imageupdate.IsRefused(c) || imageupdate.IsUnavailable(*c) || c.Reason == candorv1alpha1.UnknownNotComparable
 }
 
 // listChanged returns the followUps whose state the sink has not received.

@@ -60,7 +60,8 @@ func newBusyChannel(t *testing.T, change ...func(*candorv1alpha1.SignalPolicy)) 
 func withCaveat(caveat candorv1alpha1.Caveat) func(*candorv1alpha1.ImageUpdate) {
 	return func(u *candorv1alpha1.ImageUpdate) {
 		u.Status.PullRequest.Caveat = caveat
-		meta.SetStatusCondition(&u.Status.Conditions, metav1.Condition{Type: "PullRequest", Status: "False", Message: "Cause: " + string(caveat)})
+		condition := metav1.Condition{Type: "PullRequest", Status: "False", Message: "Cause: " + string(caveat)}
+		meta.SetStatusCondition(&u.Status.Conditions, condition)
 	}
 }
 
@@ -72,6 +73,13 @@ func declined(u *candorv1alpha1.ImageUpdate) {
 func rejected(u *candorv1alpha1.ImageUpdate) {
 	u.Status.Proposal, u.Status.PullRequest = nil, nil
 	u.Status.Candidates[0].Verdict, u.Status.Candidates[0].Message = candorv1alpha1.VerdictRejected, rejection
+}
+
+func withoutVerdict(reason candorv1alpha1.VerdictReason) func(*candorv1alpha1.ImageUpdate) {
+	return func(u *candorv1alpha1.ImageUpdate) {
+		rejected(u)
+		u.Status.Candidates[0].Verdict, u.Status.Candidates[0].Reason = candorv1alpha1.VerdictUnknown, reason
+	}
 }
 
 func replacedByAnotherVersion(u *candorv1alpha1.ImageUpdate) {
@@ -100,6 +108,13 @@ func TestASinkReceivesEachEndingOnceBesideAMoreUrgentStep(t *testing.T) {
 			u.Status.PullRequest.URL, u.Status.PullRequest.Judgments[0].URL = secondPull, secondPull
 		}, []string{secondPull}},
 
+		"a rollback": {func(u *update) {
+			u.Status.PullRequest = nil
+			u.Status.Proposal.Rollback = &candorv1alpha1.WorkloadRollback{Workload: "Deployment/search"}
+		}, []string{"Declined", "Deployment/search", "deploy it yourself"}},
+		"an unreadable image": {withoutVerdict("NotComparable"), []string{"Do not deploy search 1.27.5"}},
+
+		"a scan that has failed":    {withoutVerdict("ScanFailed"), nil},
 		"a declined routine update": {func(u *update) { declined(u); u.Status.Proposal.Removed.Exploited = 0 }, nil},
 		"nothing is left to fix":    {func(u *update) { rejected(u); u.Status.State = candorv1alpha1.UpdateObsolete }, nil},
 		"a scan with the same result": {func(u *update) {
@@ -131,7 +146,7 @@ func TestASinkReceivesEachEndingOnceBesideAMoreUrgentStep(t *testing.T) {
 }
 
 func TestAProposalWithoutAPullRequestIsTakenBack(t *testing.T) {
-	for name, end := range map[string]func(*candorv1alpha1.ImageUpdate){"alone": rejected, "with another version": replacedByAnotherVersion} {
+	for name, end := range map[string]func(*candorv1alpha1.ImageUpdate){"alone": rejected, "replaced": replacedByAnotherVersion} {
 		s := newBusyChannel(t)
 		u := s.propose("search", 7)
 		u.Status.PullRequest = nil
@@ -195,7 +210,7 @@ func TestEndingsThatDoNotFitFollowInTheNextMessages(t *testing.T) {
 
 		text += s.textAfter(day) + s.textAfter(day)
 		for i := range total {
-			s.Expect(text).To(Or(ContainSubstring(fmt.Sprint("pulls/", 100+i)), ContainSubstring(fmt.Sprintf("deploy service-%d 1.27.5", i))), name)
+			s.Expect(text).To(MatchRegexp(`pulls/%d|deploy service-%d 1\.27\.5`, 100+i, i), name)
 		}
 		s.Expect(s.textAfter(day)).To(BeEmpty(), name)
 	}
@@ -218,6 +233,22 @@ func TestAProposalHasItsWarnings(t *testing.T) {
 	s := newBusyChannel(t)
 	u := s.propose("search", 7)
 	u.Status.PullRequest, u.Status.Proposal.UnreadImages = nil, []string{"sidecar"}
+	u.Status.Proposal.Unconfirmed = u.Status.Proposal.Removed
 
-	s.Expect(s.textAfter(time.Hour)).To(ContainSubstring("Not compared: sidecar"))
+	s.Expect(s.textAfter(time.Hour)).To(match.Substrings("Not compared: sidecar", "Unconfirmed: the removal of"))
+}
+
+func TestALaterWarningIsAChangeButTheAgeOfAProposalIsNot(t *testing.T) {
+	s := newBusyChannel(t)
+	u := s.propose("search", 7)
+	u.Status.PullRequest, u.Status.Proposal.ScanTime = nil, s.time()
+	s.deliver()
+	s.Expect(s.daysWithMessages(6)).To(BeEmpty())
+
+	u.Status.Proposal.ScanTime = s.time()
+	s.deliverAfter(day)
+	s.Expect(s.textAfter(day)).To(BeEmpty())
+
+	u.Status.Proposal.Unconfirmed = u.Status.Proposal.Removed
+	s.Expect(s.textAfter(day)).To(ContainSubstring("Unconfirmed"))
 }

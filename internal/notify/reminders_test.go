@@ -78,9 +78,9 @@ func TestADigestWithoutChangesIsAWeeklyReminder(t *testing.T) {
 		"unknown coverage":            {func(s *scanner) { s.target.Scanner = &fakeScanner{} }, weekly},
 		"no exploit data":             {func(s *scanner) { s.target.ExploitOutages.KEV = &exploits.Outage{} }, weekly},
 
-		"the fix for a new exploit":     {func(s *scanner) { forExploitOf(noon, s.propose("search", 7)) }, firstWeek},
-		"its proposal":                  {func(s *scanner) { forExploitOf(noon, s.propose("search", 7)).Status.PullRequest = nil }, firstWeek},
-		"a declined fix of the exploit": {func(s *scanner) { declined(forExploitOf(noon, s.propose("search", 7))) }, []int{1}},
+		"a new exploit's fix": {func(s *scanner) { forExploitOf(noon, s.propose("search", 7)) }, firstWeek},
+		"its proposal":        {func(s *scanner) { forExploitOf(noon, s.propose("search", 7)).Status.PullRequest = nil }, firstWeek},
+		"its decline":         {func(s *scanner) { declined(forExploitOf(noon, s.propose("search", 7))) }, []int{1}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newChannel(t, []string{backlog}, waitingFor(0))
@@ -142,13 +142,15 @@ func TestAProgramKeepsItsDailyDigest(t *testing.T) {
 
 func TestAChangeOnAnyDayIsInTheNextDigest(t *testing.T) {
 	for want, change := range map[string]func(*scanner){
-		"CVE-2 (known exploits) was also found": func(s *scanner) { s.scan("web", "CVE-0 CRITICAL", "CVE-1 HIGH", "CVE-2 MEDIUM exploited") },
-		"CVE-1 was fixed in 1 workload":         func(s *scanner) { s.release("web", "CVE-0 CRITICAL") },
-		"Scanned: 3 of 3 containers":            func(s *scanner) { s.target.Scanner.(*fakeScanner).causes[2] = "" },
-		"Scanned: 1 of 3 containers":            func(s *scanner) { s.target.Scanner.(*fakeScanner).causes[0] = coverage.NeverScanned },
-		"Exploit data is outdated":              func(s *scanner) { s.target.ExploitOutages.KEV = &exploits.Outage{} },
-		"Do not deploy service-9 1.27.5":        func(s *scanner) { rejected(&s.target.Updates[9]) },
-		"(1 CRITICAL, 1 exploited, 2 overdue)":  func(s *scanner) { s.target.Policy.Spec.Deadlines.HighDays = 365; s.recordDeadlines() },
+		"CVE-2 (known exploits) was also found": func(s *scanner) {
+			s.scan("web", "CVE-0 CRITICAL", "CVE-1 HIGH", "CVE-2 MEDIUM exploited")
+		},
+		"CVE-1 was fixed in 1 workload":        func(s *scanner) { s.release("web", "CVE-0 CRITICAL") },
+		"Scanned: 3 of 3 containers":           func(s *scanner) { s.target.Scanner.(*fakeScanner).causes[2] = "" },
+		"Scanned: 1 of 3 containers":           func(s *scanner) { s.target.Scanner.(*fakeScanner).causes[0] = coverage.NeverScanned },
+		"Exploit data is outdated":             func(s *scanner) { s.target.ExploitOutages.KEV = &exploits.Outage{} },
+		"Do not deploy service-9 1.27.5":       func(s *scanner) { rejected(&s.target.Updates[9]) },
+		"(1 CRITICAL, 1 exploited, 2 overdue)": func(s *scanner) { s.target.Policy.Spec.Deadlines.HighDays = 365; s.recordDeadlines() },
 	} {
 		for quietDays := range reminderIntervals + 2 {
 			s := newOverdueChannel(t, sinkserver.Slack)

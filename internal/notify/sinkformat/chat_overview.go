@@ -59,7 +59,8 @@ func (m Message) describeDigest(maxItems int) []section {
 	}
 	lead := slices.Concat(o.describeProgress(d.WindowSeconds), m.describeOpen(d.Summary, d.Stale), o.describeExploited(),
 		o.describeOutage(), o.Scans.describe(m.namespaceFlag()))
-	open := counts{}.with(o.PullRequests, "ready to merge").with(o.StuckPullRequests, choose(o.StuckPullRequests, "needs a person", "need a person"))
+	open := counts{}.with(o.PullRequests, "ready to merge")
+	open = open.with(o.StuckPullRequests, choose(o.StuckPullRequests, "needs a person", "need a person"))
 	if len(open) > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Pull requests"), plain(": %s. See ", open), command, plain(".")})

@@ -41,7 +41,7 @@ func (m Message) describeSteps() []section {
 
 	sections[0] = slices.Insert(sections[0], 0, line{bold("Next steps")})
 	if n := m.PostponedSteps; n > 0 {
-		more := plain("%d more %s changed. Candor lists %s next time, or run ", n, choose(n, "update has", "updates have"), choose(n, "it", "them"))
+		more := plain("%d more %s changed. The next summary continues this list. See also ", n, choose(n, "update has", "updates have"))
 		sections = append(sections, section{{more, code("kubectl candor updates "+m.namespaceFlag(), maxChatName)}})
 	}
 	return sections

@@ -31,6 +31,7 @@ func NewWithdrawal(running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate)
 }
 
 func (w Withdrawal) describe() section {
-	advice := line{bold("Do not deploy"), plain(" "), code(cleanText(w.Version), maxChatName), plain(". Candor has withdrawn this proposal.")}
+	version := code(cleanText(w.Version), maxChatName)
+	advice := line{bold("Do not deploy"), plain(" "), version, plain(". Candor has withdrawn this proposal.")}
 	return append(section{advice}, describeText(w.Cause, maxChatSummary)...)
 }
