@@ -56,3 +56,37 @@ func readYAML(t *testing.T, file string) *unstructured.Unstructured {
 	NewWithT(t).Expect(yaml.Unmarshal(content, &object.Object)).To(Succeed())
 	return object
 }
+
+func TestTrivysResultsShowWhetherItHasCheckedTheSystem(t *testing.T) {
+	for name, want := range map[string]struct {
+		family, major string
+		systemEntries int
+		isUnsupported bool
+	}{
+		"ubi9":           {"redhat", "9", 2, false},
+		"ubi10":          {"redhat", "10", 0, true},
+		"debian12":       {"debian", "12", 2, false},
+		"debian-testing": {"debian", "forky/sid", 0, true},
+		"unknown":        {"none", "", 0, true},
+		// This report looks like that of a clean system. Only a comparison with the previous image can raise a doubt.
+		"debian12-without-package-database": {"debian", "12", 0, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, object := NewWithT(t), readYAML(t, filepath.Join("testdata/systems", name+".yaml"))
+			reportType := findReportType(object)
+			report, err := readReport(reportType, reports.Decode(t, reportType, object))
+			g.Expect(err).NotTo(HaveOccurred())
+
+			g.Expect(report.OSFamily).To(Equal(want.family))
+			g.Expect(report.OSMajor).To(Equal(want.major))
+			g.Expect(report.IsOSUnsupported).To(Equal(want.isUnsupported))
+
+			parts := map[findings.Part]int{}
+			for _, entry := range report.Entries {
+				parts[entry.Part]++
+			}
+			g.Expect(parts[findings.PartOS]).To(Equal(want.systemEntries))
+			g.Expect(parts[findings.PartApplication]).To(Equal(1), "Trivy checks the libraries on any system")
+		})
+	}
+}
