@@ -168,7 +168,7 @@ type FindingSpec struct {
 
 // Tracking holds what Candor needs to follow a Finding's entries across images and names.
 type Tracking struct {
-	// digests lists the images in which the vulnerabilities were last reported. This field is unset if that is only evidence.artifact.
+	// digests lists the images in which the entries were last reported. This field is unset if that is only evidence.artifact.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10

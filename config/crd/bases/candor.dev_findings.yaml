@@ -1213,8 +1213,8 @@ spec:
                   later reports. This field is internal to Candor.
                 properties:
                   digests:
-                    description: digests lists the images in which the vulnerabilities
-                      were last reported. This field is unset if that is only evidence.artifact.
+                    description: digests lists the images in which the entries were
+                      last reported. This field is unset if that is only evidence.artifact.
                     items:
                       maxLength: 160
                       type: string

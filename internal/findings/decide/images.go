@@ -20,9 +20,9 @@ const (
 	maxTrackedDigests    = 10
 )
 
-// areImagesUnchanged reports whether the reports still describe every image in which the Finding's vulnerabilities were last reported.
+// areImagesUnchanged reports whether the reports still describe every image in which the Finding's entries were last reported.
 func (s *step) areImagesUnchanged() bool {
-	if s.Type.Class != findings.ClassVulnerability {
+	if !s.areEntriesInImage() {
 		return false
 	}
 	digests := s.lastReportedDigests()
@@ -31,6 +31,11 @@ func (s *step) areImagesUnchanged() bool {
 	}
 	isReplaced := func(digest string) bool { return !s.HasScanned(digest) }
 	return !slices.ContainsFunc(digests, isReplaced)
+}
+
+// areEntriesInImage reports whether only another image can fix the Finding's entries.
+func (s *step) areEntriesInImage() bool {
+	return s.Type.Class == findings.ClassVulnerability || s.Type.Class == findings.ClassSecret
 }
 
 func (s *step) lastReportedDigests() []string {
@@ -47,12 +52,17 @@ func (s *step) lastReportedDigests() []string {
 // trackDigests sets next.Tracking.Digests. The evidence and the history must already have their new values. An ordinary rollout changes the
 // field only together with one of them, so it costs no write of its own.
 func (s *step) trackDigests(next *candorv1alpha1.FindingSpec, v verdict) {
-	if s.Type.Class != findings.ClassVulnerability || !s.hasUsableReport() || !s.IsGoverned {
+	if !s.areEntriesInImage() || !s.hasUsableReport() || !s.IsGoverned {
 		return
 	}
-	if s.gap != nil && next.History == s.spec.History {
+
+	// Earlier versions did not set the field for secrets, and it is not worth a write after an upgrade.
+	isUntrackedSecret := s.Type.Class == findings.ClassSecret && len(s.spec.Tracking.Digests) == 0
+	needsOtherChange := s.gap != nil || isUntrackedSecret
+	if needsOtherChange && next.History == s.spec.History {
 		return
 	}
+
 	digests := s.findReportingDigests(digestOf(next))
 	if len(digests) == 0 {
 		return

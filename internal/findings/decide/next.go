@@ -220,6 +220,8 @@ func (s *step) explainStaleID(id string) string {
 	switch {
 	case s.lacksResult(id):
 		return s.explainMissingResult(id)
+	case s.Type.Class == findings.ClassSecret:
+		return "The scanner no longer reports the secrets, but the image is unchanged. Check which files and rules the scanner skips."
 	case s.areImagesUnchanged():
 		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
 	case s.hasUnsupportedOS():

@@ -30,14 +30,14 @@ func TestTheHashesOfAdvisoriesFitTheirField(t *testing.T) {
 	}
 }
 
-func TestOnlyTheVulnerabilitiesOfACanaryAreTracked(t *testing.T) {
+func TestOnlyTheVulnerabilitiesOfACanaryHaveTheirPackagesTracked(t *testing.T) {
 	for class, isTracked := range map[findings.Class]bool{findings.ClassVulnerability: true, findings.ClassSecret: false} {
 		c := newCluster(t)
 		c.reportType.Class = class
 		c.scan(0, image("old", "A"), image("canary", "B"))
 
 		g := NewWithT(t)
-		g.Expect(c.finding.Spec.Tracking.Digests != nil).To(Equal(isTracked), "%s", class)
+		g.Expect(c.finding.Spec.Tracking.Digests).To(HaveLen(2), "%s", class)
 		hasHashes := c.finding.Spec.Tracking.PackageHashes != ""
 		g.Expect(hasHashes).To(Equal(isTracked), "%s", class)
 	}
@@ -86,4 +86,35 @@ func TestFindingsWithoutAnImageInheritNothing(t *testing.T) {
 	c.report(0, *newReport(high))
 
 	NewWithT(t).Expect(c.record()).To(ContainElement("CVE-1 1 New@1"))
+}
+
+func TestASecretIsFixedOnlyByAnotherImage(t *testing.T) {
+	for name, test := range map[string]struct {
+		before, after []findings.Report
+		want          candorv1alpha1.Outcome
+	}{
+		"the image is unchanged":  {[]findings.Report{image("1", "key")}, []findings.Report{image("1")}, isStale},
+		"the image is replaced":   {[]findings.Report{image("1", "key")}, []findings.Report{image("2")}, resolved},
+		"another secret remains":  {[]findings.Report{image("1", "key", "token")}, []findings.Report{image("1", "token")}, isStale},
+		"the canary with it ends": {[]findings.Report{image("1", "token"), image("2", "key")}, []findings.Report{image("1", "token")}, resolved},
+	} {
+		g, c := NewWithT(t), newCluster(t)
+		c.reportType.Class = findings.ClassSecret
+		c.scan(0, test.before...)
+		c.scan(day, test.after...)
+
+		g.Expect(c.item("key").Outcome).To(Equal(test.want), name)
+		if c.finding.Spec.Observed == isStale {
+			g.Expect(c.finding.Spec.ObservedReason).To(ContainSubstring("secrets"), name)
+		}
+	}
+}
+
+func TestAnUpgradeDoesNotWriteTheSecretsOfACanary(t *testing.T) {
+	c := newCluster(t)
+	c.reportType.Class = findings.ClassSecret
+	c.scan(0, image("1", "token"), image("2", "key"))
+	c.finding.Spec.Tracking.Digests = nil
+
+	NewWithT(t).Expect(c.writesDuring(c.restart)).To(BeZero())
 }
