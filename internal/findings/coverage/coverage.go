@@ -4,9 +4,9 @@
 // Package coverage determines which running containers a vulnerability scanner has reported on. The manager and the kubectl plugin both
 // use it, so they agree about what is not scanned.
 //
-// A report covers its digest in all namespaces, because sidecars are scanned only where a template names them. A user who can write reports
-// can therefore hide an unscanned container in another namespace. With an empty report, "kubectl candor cve -A" also finds nothing in that
-// container.
+// A report covers the injected containers with its digest in all namespaces, because sidecars are scanned only where a template names them.
+// A user who can write reports can therefore hide an unscanned sidecar in another namespace. With an empty report, "kubectl candor cve -A"
+// also finds nothing in that container.
 package coverage
 
 import (
@@ -99,6 +99,12 @@ func causeOfPartial(report findings.Report, pod *corev1.Pod) Cause {
 	default:
 		return ReportInvalid
 	}
+}
+
+// needsOwnReport reports whether the scanner should have written a current report about the container's workload. Another workload's report
+// cannot stand in, because it gives this one no Finding.
+func (c Cause) needsOwnReport() bool {
+	return c == NeverScanned || c == ReportInvalid || c == ReportOutdated
 }
 
 func (c Cause) isWorseThan(other Cause) bool {
@@ -261,6 +267,9 @@ func (c *Checker) addSharedReports(pod *corev1.Pod, container *Container) {
 				continue
 			}
 			container.SharedDigests = append(container.SharedDigests, digest)
+			if container.Cause.needsOwnReport() {
+				continue
+			}
 			if cause := c.rate(reports, pod); !cause.isWorseThan(container.Cause) {
 				container.Cause = cause
 				container.IsMatchedByTag = false

@@ -49,7 +49,7 @@ func scanClean(ctx context.Context, w Workload) {
 	w.Apply(ctx, report)
 }
 
-// buildOf gives each workload an image of its own, because a report covers all containers with its digest.
+// buildOf gives each workload an image of its own.
 func buildOf(w Workload) string { return w.Name + "-" + w.WorkloadName }
 
 // coverageOf waits for the manager, and returns the outcome and the cause in the workload's coverage Finding.
@@ -196,15 +196,26 @@ var _ = Describe("The coverage provider", func() {
 		Eventually(coverageOf).WithArguments(db).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
 	})
 
-	It("follows a report about the same digest in another namespace", func(ctx SpecContext) {
+	It("covers an injected container with a report about its digest in another namespace", func(ctx SpecContext) {
 		t, other := useCoverageTeam(ctx, "coverage-digest"), useCoverageTeam(ctx, "coverage-gateway")
-		proxy, gateway := runUnscanned(ctx, t, "proxy"), runUnscanned(ctx, other, "gateway")
-		proxy.RunTag(ctx, 0, "1", buildOf(gateway))
+		copied, gateway := runUnscanned(ctx, t, "copy"), runUnscanned(ctx, other, "gateway")
+		copied.RunTag(ctx, 0, "1", buildOf(gateway))
+
+		set := builder.StatefulSet(t.Name, "proxy")
+		set.Spec.Template.Spec.Containers[0].Name = "app"
+		set.Spec.Template.Spec.Containers[0].Image = "auto"
+		t.Apply(ctx, set)
+		Workload{Team: t, Kind: "StatefulSet", WorkloadName: "proxy"}.RunTag(ctx, 0, "1", buildOf(gateway))
+
 		selectProviders(ctx, t, "trivy", "coverage")
-		Eventually(coverageStatus(ctx, t)).Should(haveCoverage(0, 1))
+		Eventually(coverageStatus(ctx, t)).Should(haveCoverage(0, 2))
 		scanClean(ctx, gateway)
 		Advance(ctx, coverageInterval)
-		Eventually(coverageStatus(ctx, t)).Should(haveCoverage(1, 1))
+		Eventually(coverageStatus(ctx, t)).Should(haveCoverage(1, 2))
+
+		Advance(ctx, Options.EvidenceGrace+coverageInterval)
+		Eventually(coverageOf).WithArguments(copied).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
+		Expect(t.Findings(ctx)).To(HaveLen(1))
 	})
 
 	It("creates a Finding for a new CronJob that has no Pod", func(ctx SpecContext) {

@@ -13,5 +13,5 @@
 //   - The wait for the end of a scanner's outage, which findOutageEnd computes. In a cluster that rarely scans, this wait makes a Finding
 //     late.
 //   - The time when a container lost its coverage, which would cost a write for each rollout. After a restart, the Pod's creation time is
-//     used, unless a Finding shows that the container has had a report.
+//     used, unless a Finding shows that the container has had a report recently.
 package coveragecheck

@@ -73,8 +73,8 @@ type snapshot struct {
 	findings map[findings.Identity]*candorv1alpha1.Finding
 	// selectedSince is set in the first check after a restart, to the creation time of the policy that selected coverage before it.
 	selectedSince time.Time
-	// scannedBefore holds the containers that a scanner's Finding is about, as identities without a provider.
-	scannedBefore sets.Set[findings.Identity]
+	// scannedRecently holds the containers that have a scanner's Finding that is not stale, as identities without a provider.
+	scannedRecently sets.Set[findings.Identity]
 }
 
 // trackGaps replaces n's gaps with those in s.
@@ -91,7 +91,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 			continue
 		}
 		switch {
-		case g == nil && isOpen(s.findings[id]):
+		case g == nil && recordsGap(s.findings[id]):
 			g = &gap{start: now, reported: unscanned.CauseOf(s.findings[id])}
 		case g == nil && s.predatesRestart(c):
 			g = &gap{start: earliest(now, later(c.Since, s.selectedSince)), notBefore: now.Add(min(grace, rescanTime))}
@@ -103,7 +103,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 		if c.Cause != g.Cause {
 			g.causeStart = now
 		}
-		if isSuppressed(s.findings[id]) {
+		if isGapAccepted(s.findings[id]) {
 			n.suppressed++
 		}
 		g.Container, gaps[id] = c, g
@@ -113,20 +113,31 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 	n.newestPod, n.wantedDigests = later(n.newestPod, s.newestPod), s.wantedDigests
 }
 
-// predatesRestart reports whether the manager has restarted, and nothing suggests that a container was covered at any time.
+// predatesRestart reports whether the manager has restarted, and nothing suggests that a container was covered shortly before. These gaps
+// become due together, so those that an upgrade reveals share one message.
 func (s snapshot) predatesRestart(c coverage.Container) bool {
-	isFromTheStart := slices.Contains([]coverage.Cause{coverage.NeverScanned, coverage.Injected, coverage.InitContainer, coverage.UnsupportedOS}, c.Cause)
-	return !s.selectedSince.IsZero() && isFromTheStart && !s.scannedBefore.Has(c.Identity(""))
+	if s.selectedSince.IsZero() {
+		return false
+	}
+
+	switch c.Cause {
+	case coverage.UnsupportedOS: // No rescan causes this gap, and none ends it.
+		return true
+	case coverage.NeverScanned, coverage.Injected, coverage.InitContainer:
+		return !s.scannedRecently.Has(c.Identity(""))
+	default:
+		return false
+	}
 }
 
-// isOpen reports whether f, which may be nil, exists because its container was uncovered at the last check.
-func isOpen(f *candorv1alpha1.Finding) bool {
+// recordsGap reports whether f, which may be nil, exists because its container was uncovered at the last check.
+func recordsGap(f *candorv1alpha1.Finding) bool {
 	return f != nil && (f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeOutOfPolicy)
 }
 
-// isSuppressed reports whether f, which may be nil, has open IDs, and all of them are suppressed.
-func isSuppressed(f *candorv1alpha1.Finding) bool {
-	if !isOpen(f) || f.Spec.History == nil || f.Spec.History.Total == 0 {
+// isGapAccepted reports whether f, which may be nil, records a gap, and all of its open IDs are suppressed.
+func isGapAccepted(f *candorv1alpha1.Finding) bool {
+	if !recordsGap(f) || f.Spec.History == nil || f.Spec.History.Total == 0 {
 		return false
 	}
 	return !slices.ContainsFunc(f.Spec.History.BySeverity, func(s candorv1alpha1.SeverityHistory) bool { return s.Open > 0 })

@@ -172,7 +172,7 @@ func TestARestartDoesNotStartTheGracePeriodAgain(t *testing.T) {
 			n, c := &namespace{}, coverage.Container{Name: "web", Cause: coverage.NeverScanned, Since: test.pod}
 			s := snapshot{containers: []coverage.Container{c}, selectedSince: test.selectedSince}
 			if test.wasScanned {
-				s.scannedBefore = sets.New(c.Identity(""))
+				s.scannedRecently = sets.New(c.Identity(""))
 			}
 			n.trackGaps(s, start.Add(restart), grace)
 			due := n.gaps[c.Identity(coverage.Provider)].advance(timing{now: start.Add(restart), grace: grace})

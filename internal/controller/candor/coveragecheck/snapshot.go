@@ -23,7 +23,7 @@ import (
 func (r *Reconciler) readSnapshot(
 	ctx context.Context, namespace string, policies []candorv1alpha1.SignalPolicy, scanners findings.ReportTypes, now time.Time,
 ) (snapshot, error) {
-	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}, scannedBefore: sets.New[findings.Identity]()}
+	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}, scannedRecently: sets.New[findings.Identity]()}
 	all, err := cache.ListFindings(ctx, r.Client, namespace, client.DisableReadYourWritesConsistency)
 	if err != nil || len(scanners) == 0 {
 		return s, err
@@ -37,8 +37,10 @@ func (r *Reconciler) readSnapshot(
 			s.findings[id] = f
 		case slices.Contains(scanners.Providers(), id.Provider):
 			checker.Findings[id] = f
-			id.Provider = ""
-			s.scannedBefore.Insert(id)
+			if f.Spec.Observed != candorv1alpha1.OutcomeStale { // A stale Finding has already waited for the grace period.
+				id.Provider = ""
+				s.scannedRecently.Insert(id)
+			}
 		}
 	}
 	ends, err := r.listCoverageEnds(ctx, namespace, scanners)

@@ -78,7 +78,7 @@ func (r *Reconciler) handleNewFinding(_ context.Context, e event.CreateEvent, _ 
 // handleChangedFinding counts again when a Suppression starts or ends.
 func (r *Reconciler) handleChangedFinding(_ context.Context, e event.UpdateEvent, _ workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 	before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
-	if after.Spec.Source.Provider == coverage.Provider && isSuppressed(before) != isSuppressed(after) {
+	if after.Spec.Source.Provider == coverage.Provider && isGapAccepted(before) != isGapAccepted(after) {
 		r.HandleChange(after.Namespace)
 	}
 }
