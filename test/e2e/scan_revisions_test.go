@@ -39,6 +39,10 @@ func revisionSpecs() {
 		HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("ID", criticalID))))
 	// The explanation is the last write to a new Finding.
 	beExplained := And(beOpen, HaveField("Status.Hypotheses", Not(BeEmpty())))
+	// One write records the new image. If the rollout ends before its scan, an earlier write says that Candor awaits that scan.
+	haveWritesOfOneRollout := func(before *candorv1alpha1.Finding) OmegaMatcher {
+		return And(HaveField("Generation", BeElementOf(before.Generation+1, before.Generation+2)), HaveField("Spec.ObservedReason", BeEmpty()))
+	}
 	beResolved := And(haveOutcome(candorv1alpha1.OutcomeResolved), HaveField("Spec.ObservedReason", BeEmpty()),
 		HaveField("Status.TimesRecurred", BeZero()))
 
@@ -74,7 +78,7 @@ func revisionSpecs() {
 		rebuilt := pushImage(ctx, "app:1.1", vulnerablePackage, "zlib=1.3.1-r2")
 		rollOutImage(ctx, namespace, "ordinary", rebuilt)
 		after := waitForFinding(ctx, namespace, "ordinary", HaveField("Spec.Evidence.Artifact.Digest", digestOf(rebuilt)))
-		Expect(after).To(And(beExplained, HaveField("Generation", before.Generation+1),
+		Expect(after).To(And(beExplained, haveWritesOfOneRollout(before),
 			HaveField("Status.Fingerprint", before.Status.Fingerprint)))
 	})
 
@@ -85,7 +89,7 @@ func revisionSpecs() {
 		waitForFinding(ctx, namespace, "ordinary", HaveField("Spec.Evidence.Artifact.Digest", digestOf(patched)))
 		waitForManager(ctx, namespace)
 		Expect(findingGetter(namespace, "ordinary")(ctx)).To(And(
-			HaveField("Generation", before.Generation+1), HaveField("Status", Equal(before.Status)),
+			haveWritesOfOneRollout(before), HaveField("Status", Equal(before.Status)),
 			HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("InstalledVersion", "3.5.3-r1")))))
 	})
 

@@ -31,7 +31,7 @@ func MayHaveMoved(spec *candorv1alpha1.FindingSpec, container reader.StartedCont
 // noteAwaitedScan sets next.ObservedReason between a rollout or a rollback and its scan. next.Tracking must already have its new value. The
 // result is true while a container runs an image that awaits its scan.
 //
-// The reason for a rollout costs a write, so it is given only after the last Pod has left the scanned image. The scan usually comes first.
+// The reason for a rollout costs a write, so it is given only after the last Pod has left the scanned image.
 func (s *step) noteAwaitedScan(next *candorv1alpha1.FindingSpec) (isMoving bool) {
 	images := next.Tracking.Images
 	isRollingBack := len(images) > 0 && isTakenBack(next.Tracking.Rollbacks, images[0])
