@@ -89,7 +89,7 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 		dumpOnFailure(ctx)
 	})
 
-	It("opens a pull request for each overlay with the image that a scan has proven, and records the fix after the merge", func(ctx SpecContext) {
+	It("opens a pull request for each overlay with the image that a scan has proven, records the fix, and accepts a rollback", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_PUSH_LARGE", "E2E_EXPOSE", "E2E_FLUX")
 		By("pushing a vulnerable image, a fixed one, one that adds a CRITICAL vulnerability, and a new major version")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory, zlibAdvisory)
@@ -177,7 +177,7 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 			finding := findingGetter(namespace, "web")
 			Eventually(finding).WithContext(ctx).WithTimeout(scanTimeout).Should(haveOutcome(candorv1alpha1.OutcomeResolved))
 			Expect(finding(ctx)).To(HaveField("Spec.History", And(HaveField("Open", BeEmpty()), HaveField("Closed", ConsistOf(
-				And(HaveField("IDs", "CVE-2098-1001"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)),
+				And(HaveField("IDs", "CVE-2098-1001"), HaveField("FixedBy", name+":1.0.1")),
 				And(HaveField("IDs", "CVE-2098-1002"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)))))))
 			Expect(kubectl(ctx, "-n", namespace, "get", "deployment/web", "-o", "jsonpath={.spec.template.spec.containers[0].image}")).To(Equal(fixed))
 			waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdateObsolete))
@@ -194,6 +194,18 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 		Expect(systemFindings()).NotTo(ContainElement(BeElementOf("Job", "ClusterSignalPolicy")))
 		Expect(server.Writes()).To(Equal(writes))
 		Expect(repository.PullRequests()).To(And(HaveLen(2), HaveEach(HaveField("Merged", true))))
+
+		By("setting the old tag in production's overlay, which must lead to no further pull request")
+		repository.Commit("main", map[string]string{
+			"production/kustomization.yaml": fmt.Sprintf(stagingOverlay, production, name, "1.0.0", vulnerableDigest),
+		})
+		kubectl(ctx, "-n", flux, "annotate", "--overwrite", "gitrepository/deploy", "reconcile.fluxcd.io/requestedAt=rolled-back")
+		waitForUpdate(ctx, production, And(
+			HaveField("Status.State", candorv1alpha1.UpdateDeclined),
+			HaveField("Status.Conditions", ContainElement(And(
+				HaveField("Reason", candorv1alpha1.ReasonPullRequestDeclined),
+				HaveField("Message", HavePrefix("Deployment/web went back from shop 1.0.1")))))))
+		Expect(repository.PullRequests()).To(HaveLen(2))
 	})
 })
 
