@@ -37,7 +37,8 @@ func restrictCRDs() error {
 		if err := yaml.Unmarshal(content, &crd); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
-		hasUserSpec := child(crd, "spec", "names")["kind"] != "Finding" // rules would cost too much for the times in a history
+		kind := child(crd, "spec", "names")["kind"]
+		hasUserSpec := kind != "Finding" && kind != "ImageUpdate" // rules would cost too much for the times in their lists
 		versions, _ := child(crd, "spec")["versions"].([]any)
 		for _, version := range versions {
 			fields := child(version, "schema", "openAPIV3Schema", "properties")

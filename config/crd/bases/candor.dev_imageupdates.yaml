@@ -191,13 +191,9 @@ spec:
                     time:
                       description: time is the time when Candor saw the earlier image
                         again.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
-                      x-kubernetes-validations:
-                      - message: must be a date and time with a time zone, for example
-                          2027-03-31T00:00:00Z
-                        rule: self.matches(r'^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$')
-                          && timestamp(self.substring(0, 19).replace('0000', '2000')
-                          + 'Z').getFullYear() > 0
                     workload:
                       description: workload is the kind and the name of the workload,
                         such as "Deployment/web".
