@@ -125,7 +125,7 @@ func (s *Source) Close() error { return nil }
 // Fetch implements source.Source. It ignores the version argument because query results are not versioned.
 func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record)) (source.Result, error) {
 	if len(s.skipped) > 0 {
-		logr.FromContextOrDiscard(ctx).Info("Ignoring unusable certificates in a source's Secret", "count", len(s.skipped), "reason", s.skipped[0])
+		logr.FromContextOrDiscard(ctx).Info("Ignoring unusable certificates in a source's Secret", "count", len(s.skipped), "error", s.skipped[0])
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.limits.fetch)
 	defer cancel()
