@@ -4,7 +4,6 @@
 package logging_test
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"net/http"
@@ -53,6 +52,9 @@ var housekeeping = []string{
 	"delete imageupdates", "delete explanations", "delete jobs",
 }
 
+// repeatedAlert matches the alerts that Alertmanager gets again and again. Only their changes are logged.
+var repeatedAlert = regexp.MustCompile(`"alertname":"Candor(Finding|BudgetExhausted)`)
+
 // countLogged returns the number of requests to each service that the log accounts for.
 func (in *installation) countLogged() map[string]int {
 	counts := map[string]int{}
@@ -83,8 +85,7 @@ func record(in *installation) *recorder {
 			return sinkserver.Status(http.StatusServiceUnavailable)
 		}
 
-		// The alerts for Findings are repeated, and only their changes are logged.
-		if !bytes.Contains(request.Body, []byte(`"alertname":"CandorFinding`)) {
+		if !repeatedAlert.Match(request.Body) {
 			r.messages.Add(1)
 		}
 		return nil
