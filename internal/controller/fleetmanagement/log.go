@@ -54,7 +54,8 @@ func (a loggingCollectorAPI) UpdateCollector(ctx context.Context, collector flee
 	if err := a.API.UpdateCollector(ctx, collector); err != nil {
 		return err
 	}
-	logf.FromContext(ctx).Info("Updated a collector", "collector", collector.ID, "cause", "it differed from spec.name or spec.enabled of its Collector")
+	logf.FromContext(ctx).Info("Updated a collector", "collector", collector.ID,
+		"cause", "it differed from spec.name or spec.enabled of its Collector")
 	return nil
 }
 

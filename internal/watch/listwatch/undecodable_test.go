@@ -44,7 +44,8 @@ func TestListSkipsAnUndecodableObjectAndLogsItOnce(t *testing.T) {
 		g.Expect(meta.ExtractList(list)).To(HaveExactElements(HaveField("Name", "a"), HaveField("Name", "c")))
 	}
 	g.Expect(*lines).To(ConsistOf(And(
-		ContainSubstring(`"Pod"={"name"="bad" "namespace"="n"} "namespace"="n" "name"="bad" "field"="status.startTime"`), Not(ContainSubstring(badTime)),
+		ContainSubstring(`"Pod"={"name"="bad" "namespace"="n"} "namespace"="n" "name"="bad" "field"="status.startTime"`),
+		Not(ContainSubstring(badTime)),
 	)))
 }
 

@@ -16,6 +16,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -182,7 +183,8 @@ var _ = It("has one line for each request that changes something, and none after
 
 	By("changing and deleting the resources for Fleet Management")
 	pipeline := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: named("logs")}
-	Expect(r.cluster.Client.Patch(ctx, pipeline, client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"enabled":false}}`)))).To(Succeed())
+	disable := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"enabled":false}}`))
+	Expect(r.cluster.Client.Patch(ctx, pipeline, disable)).To(Succeed())
 	r.await(ctx, time.Second, "Updated a pipeline", `"pipeline"="shop_logs"`, "enabled")
 	r.remove(ctx, pipeline, &fleetmanagementv1alpha1.Collector{ObjectMeta: named("edge")})
 	r.await(ctx, time.Second, "Deleted a pipeline", `"pipeline"="shop_logs"`, `"Pipeline"=`)

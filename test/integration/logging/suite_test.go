@@ -145,9 +145,11 @@ func (in *installation) createPolicies(ctx context.Context) {
 		return &candorv1alpha1.SecretKeyReference{Name: secret.Name, Key: key}
 	}
 	policy := builder.Policy(namespace, "default", []string{"trivy"})
-	policy.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest, Rules: &candorv1alpha1.FixRules{Labels: []string{"security"}}}
+	policy.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest}
+	policy.Spec.Fixes.Rules = &candorv1alpha1.FixRules{Labels: []string{"security"}}
 	policy.Spec.GitOpsRepo = &candorv1alpha1.GitOpsRepo{
-		Provider: "gitlab", Host: in.git.URL, Owner: gitserver.Owner, Repo: gitserver.Name, SecretRef: candorv1alpha1.SecretReference{Name: secret.Name},
+		Provider: "gitlab", Host: in.git.URL, Owner: gitserver.Owner, Repo: gitserver.Name,
+		SecretRef: candorv1alpha1.SecretReference{Name: secret.Name},
 	}
 	policy.Spec.Sinks = []candorv1alpha1.Sink{
 		{Name: "chat", Type: candorv1alpha1.SinkSlack, URLSecretRef: key("chat")},
