@@ -203,12 +203,7 @@ func TestSearch(t *testing.T) {
 		"a Finding during a rollout": {
 			[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-2"), newFindingWithEntry("trivy", 1, xz)}, []string{inFinding}, true,
 		},
-		"a stale Finding": {[]any{newFindingWithEntry("trivy", 1, xz, markStale)}, []string{inFinding}, true},
-		"a stale Finding whose image is scanned elsewhere": {
-			[]any{rs("web-1", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"), newReport("StatefulSet", "db", xz), newFindingWithEntry("trivy", 1, xz, markStale)},
-			[]string{inReport, "StatefulSet/db app xz 1.0.0"},
-			true,
-		},
+		"a stale Finding":                   {[]any{newFindingWithEntry("trivy", 1, xz, markStale)}, []string{inFinding}, true},
 		"a truncated Finding":               {[]any{newFindingWithEntry("policyreport", 30, other)}, nil, true},
 		"a truncated Finding with a report": {[]any{clean, newFindingWithEntry("trivy", 30, other)}, nil, false},
 		"an exploit in a truncated Finding": {
@@ -226,6 +221,19 @@ func TestSearch(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestANeighborsReportConfirmsAStaleFindingButIsNoScan(t *testing.T) {
+	g := NewWithT(t)
+	stale := newFindingWithEntry("trivy", 1, xz, func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeStale })
+	workload := []any{stale, newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a")}
+
+	found, warnings := search(t, xz, append(workload, newReport("StatefulSet", "db", xz))...)
+	g.Expect(found).To(HaveExactElements("Deployment/web app xz 1.0.0", "StatefulSet/db app xz 1.0.0"))
+	g.Expect(warnings).To(ConsistOf(ContainSubstring("has no vulnerability report"), HaveSuffix("Check that the scanner is running.")))
+
+	_, warnings = search(t, xz, append(workload, newReport("ReplicaSet", "web-1", xz))...)
+	g.Expect(warnings).To(ConsistOf(HaveSuffix("kubectl candor why FINDING")), "with its own report, the scanner is not suspected")
 }
 
 func TestSearchAcceptsIDsAsTheyAreTyped(t *testing.T) {
