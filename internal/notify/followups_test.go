@@ -132,7 +132,9 @@ func TestASinkReceivesEachEndingOnceBesideAMoreUrgentStep(t *testing.T) {
 
 				test.end(u)
 				text := s.textAfter(time.Hour) + s.textAfter(day)
-				s.Expect(text == "").To(Equal(test.want == nil), text)
+				if test.want == nil {
+					s.Expect(text).To(BeEmpty())
+				}
 				for _, want := range test.want {
 					s.Expect(text).To(ContainSubstring(want))
 				}
