@@ -48,7 +48,7 @@ func (r *recipient) listFollowUps(first *candorv1alpha1.ImageUpdate) []followUp 
 	var list []followUp
 	for i := range r.Updates {
 		u := &r.Updates[i]
-		if u.Status.State == candorv1alpha1.UpdateObsolete { // Nothing is left to fix, so nobody has to act.
+		if u.Status.State == candorv1alpha1.UpdateObsolete { // Nothing is left to fix, so the step needs no ending.
 			continue
 		}
 

@@ -166,7 +166,7 @@ func TestFinishedPodsAreReadOneByOneIfTheirListFails(t *testing.T) {
 	g.Expect(c.api.version).To(Equal(writes), "no Finding changes")
 }
 
-func TestChatIsNotToldThatAnUpgradeEndsAStaleRun(t *testing.T) {
+func TestChatIsNotNotifiedThatAnUpgradeEndsAStaleRun(t *testing.T) {
 	c := newChannel(t, 0, high)
 	c.changeClusterPolicy(func(spec *candorv1alpha1.ClusterSignalPolicySpec) { spec.Providers = []string{"trivy/config"} })
 	ci := c.addCI()
