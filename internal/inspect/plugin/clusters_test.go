@@ -93,7 +93,7 @@ func TestCommandsCombineContexts(t *testing.T) {
 	output, _ := run("top", "down", "eu")
 	g.Expect(output).To(HavePrefix("CLUSTER"))
 	for args, want := range map[string]string{
-		"top -n=empty": "no open, unsuppressed Findings in the contexts that could be read (2 of 3).", "cve CVE-0-0": "could be read (2 of 3)",
+		"top -n=empty": "no open, unsuppressed Findings in the contexts that could be read (2 of 3).", "cve CVE-1999-0001": "could be read (2 of 3)",
 		"export -o=csv": "different namespaces", "export -o=openvex": "only us is read", "suppressions": "--context=eu is ignored",
 	} {
 		_, messages := run(args, "down", "eu", "us")
