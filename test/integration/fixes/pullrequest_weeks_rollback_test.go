@@ -58,10 +58,26 @@ func (w *weeks) tryAndGoBack(ctx context.Context, s *service, goBack func(earlie
 	w.pass(ctx, pollTime)
 }
 
+// playOwnCommit lets a person revert their own commit, which no pull request names.
+func (w *weeks) playOwnCommit(ctx context.Context) {
+	s := w.services[w.random.IntN(len(w.services))]
+	s.objection = "rollback with a commit"
+	w.tryAndGoBack(ctx, s, func(earlier string) { w.setTag(s, earlier) })
+	w.runJob(ctx)
+
+	w.discloseAndFix(ctx, s)
+	w.pass(ctx, 24*time.Hour)
+	w.pass(ctx, pollTime)
+	Expect(w.listOpen(s)).To(HaveLen(1), "the later version gets a pull request")
+	w.runJob(ctx)
+
+	w.updateByHand(s)
+	w.pass(ctx, pollTime)
+}
+
 // playEnvironments updates the base, which breaks production. The person on call sets the old tag in its overlay.
 func (w *weeks) playEnvironments(ctx context.Context) {
 	s := w.production
-	w.counts["rollback in an overlay"]++
 	s.objection = "rollback in an overlay"
 	w.tryAndGoBack(ctx, s, func(earlier string) {
 		pin := fmt.Sprintf("images:\n- name: %s/shop\n  newTag: %s\n", s.running.Registry, earlier)

@@ -186,22 +186,12 @@ func (w *weeks) listEvents(ctx context.Context, s *service) map[string]func() {
 	}
 
 	if s.objection != "" {
-		events["a person updates"] = func() {
-			for _, p := range w.listOpen(s) {
-				w.git.Close(p.Number)
-			}
-			w.setTag(s, w.publish(s).Tag)
-			s.objection = ""
-		}
+		events["a person updates"] = func() { w.updateByHand(s) }
 		return events
 	}
 
 	if s.beforeMerge != "" {
 		object("revert", func() { w.setTag(s, s.beforeMerge) })
-	}
-	events["own commit and rollback"] = func() {
-		s.objection = "rollback"
-		w.tryAndGoBack(ctx, s, func(earlier string) { w.setTag(s, earlier) })
 	}
 	for _, p := range w.listOpen(s) {
 		tag := w.tagIn(p.Branch, s)
@@ -213,6 +203,14 @@ func (w *weeks) listEvents(ctx context.Context, s *service) map[string]func() {
 		object("other title", func() { w.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Title = "Wait: " + p.Title }) })
 	}
 	return events
+}
+
+func (w *weeks) updateByHand(s *service) {
+	for _, p := range w.listOpen(s) {
+		w.git.Close(p.Number)
+	}
+	w.setTag(s, w.publish(s).Tag)
+	s.objection = ""
 }
 
 func (w *weeks) pushAgain(s *service, tag string) {
@@ -394,10 +392,10 @@ var _ = DescribeTable("The job merges fixes on current evidence, and no advice o
 	w := startWeeks(ctx, uint64(seed))
 	DeferCleanup(w.endOutages)
 
-	for range 2 {
+	for _, playRollback := range []func(context.Context){w.playOwnCommit, w.playEnvironments} {
+		playRollback(ctx)
 		w.verifyProgress(ctx)
 		w.playOutage(ctx)
-		w.playEnvironments(ctx)
 
 		for range 12 {
 			s := w.services[w.random.IntN(len(w.services))]
@@ -415,7 +413,7 @@ var _ = DescribeTable("The job merges fixes on current evidence, and no advice o
 	w.verifyProgress(ctx)
 
 	AddReportEntry("events", w.counts)
-	Expect(w.counts).To(And(HaveKey("own commit and rollback"), HaveKey("advice after a rollback")))
+	Expect(w.counts["advice after a rollback"]).To(BeNumerically(">=", 2))
 	Expect(w.counts["merge"]).To(BeNumerically(">=", len(w.services)))
 }, Entry("with the seed 1", 1), Entry("with the seed 2", Label("long"), 2))
 
