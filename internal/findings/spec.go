@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -100,6 +101,12 @@ func buildSummary(reportType ReportType, repository, container string, evidence 
 	fmt.Fprintf(&b, " [evidence %s]", hash[:16])
 	return b.String()
 }
+
+// evidenceHash matches the end of a summary. The hash makes the fingerprint depend on all entries, and means nothing to a person.
+var evidenceHash = regexp.MustCompile(` \[evidence [0-9a-f]+\]`)
+
+// WithoutEvidenceHash returns a Finding's summary, or a text that quotes it, for people.
+func WithoutEvidenceHash(text string) string { return evidenceHash.ReplaceAllString(text, "") }
 
 // distinctIDs returns the unique IDs in entries. A vulnerability has one entry per affected package, so IDs can repeat.
 func distinctIDs(entries []Entry) []string {

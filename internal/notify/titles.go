@@ -36,7 +36,7 @@ func chatSummaryOf(f *candorv1alpha1.Finding) string {
 	if provider.ClassOf(f.Spec.Source.Provider) == findings.ClassConfigurationError {
 		return fleet.Cause(f.Spec.Summary)
 	}
-	return findings.Clean(sinkformat.WithoutEvidenceHash(f.Spec.Summary), maxSummary)
+	return findings.Clean(findings.WithoutEvidenceHash(f.Spec.Summary), maxSummary)
 }
 
 // withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash.

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
@@ -78,7 +77,6 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	}
 	step.PullRequest = pr.URL
 	step.IsExternal = pr.External
-	step.ChangesOtherEnvironments = ptr.Deref(pr.OtherEnvironments, true)
 	return step
 }
 

@@ -78,9 +78,6 @@ type Step struct {
 	// Others lists the pull requests from users and other tools that have a verdict, but are not the step to take.
 	Others []OtherPullRequest `json:"otherPullRequests,omitempty"`
 
-	// ChangesOtherEnvironments is true if the PullRequest edits a file that other environments can use, or if Candor has not checked that.
-	ChangesOtherEnvironments bool `json:"otherEnvironments,omitempty"`
-
 	// Candidate is the proposal, the trade-off, the image that is too new, or the version that another tool's pull request sets. Summary
 	// describes it. Both can be unset.
 	Candidate *candorv1alpha1.Candidate `json:"-"`

@@ -40,6 +40,7 @@ func TestATitleIsCandorsOnlyIfItsOwnCommitShowsIt(t *testing.T) {
 		for range 2 {
 			r = ObserveTarget(ObserveOpen(r, pull, forge.Commit{ID: "head", Message: test.message}, "west"), pull, "main")
 			NewWithT(t).Expect(r.Title).To(Equal(test.want), name)
+			r.JudgedCommit = "head" // Candor has compared the changed lines
 		}
 	}
 }

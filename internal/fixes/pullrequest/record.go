@@ -109,7 +109,7 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 	hasOtherMessage := head.ID != "" && head.ID != r.JudgedCommit && !IsOwnCommit(head.Message, r.Branch)
 	r.Commit = cmp.Or(r.Commit, latest)
 	r.Title = cmp.Or(r.Title, readTitle(pull, head, r.Branch))
-	if mayHaveOtherTitle := r.Title == "" && hasOtherMessage; !mayHaveOtherTitle { // otherwise, ObserveTarget would adopt a user's title
+	if isTitleUnknown := r.Title == "" && head.ID != ""; !isTitleUnknown { // otherwise, ObserveTarget would adopt a user's title
 		r.TextHash = cmp.Or(r.TextHash, textHash(pull))
 	}
 	hasOtherCommit := r.Commit != latest || hasOtherMessage

@@ -134,14 +134,6 @@ func (o *options) addContextsFlag(cmd *cobra.Command, contexts *[]string, usage 
 	_ = cmd.RegisterFlagCompletionFunc("context", o.completeContext)
 }
 
-// checkLimit checks the value of --limit.
-func checkLimit(limit int) error {
-	if limit < 0 {
-		return fmt.Errorf("--limit=%d: must be a number of rows, or 0 to show all rows", limit)
-	}
-	return nil
-}
-
 func (o *options) addSelectorFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "Label selector for the Findings, such as key=value")
 }

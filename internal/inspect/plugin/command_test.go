@@ -133,7 +133,6 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("new", "-A", "-o=json")).To(And(ContainSubstring(`"finding": "web"`), ContainSubstring(`"warnings": []`)))
 	g.Expect(run("new", "-A", "--since=36h")).To(HavePrefix("Nothing is new in the cluster since "))
 	g.Expect(run("new", "--since=7")).To(golden.Message(t, "new with an invalid period"))
-	g.Expect(run("new", "--limit=-1")).To(golden.Message(t, "new with an invalid limit"))
 
 	g.Expect(run("top", "-A")).NotTo(ContainSubstring("status.omitted"))
 	policy.Status.Omitted = []candorv1alpha1.Omission{{Reason: "Unrated", Count: 2}}

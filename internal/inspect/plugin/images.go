@@ -32,9 +32,6 @@ packages has no fix.
 An image's most urgent vulnerability decides its position, as in top.`,
 		Example: "  kubectl candor images -A\n  kubectl candor images -n team-a -o json\n  kubectl candor images -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := checkLimit(limit); err != nil {
-				return err
-			}
 			return o.newImagesQuestion(cmd, limit).run(cmd, o, contexts)
 		},
 	}

@@ -39,9 +39,6 @@ after you install Candor.`,
 			if err != nil {
 				return err
 			}
-			if err := checkLimit(limit); err != nil {
-				return err
-			}
 			return o.newNewsQuestion(cmd, since, limit).run(cmd, o, contexts)
 		},
 	}

@@ -62,7 +62,6 @@ func TestAMissingTargetNamesWhatToTypeInstead(t *testing.T) {
 		"fix api -A":               "kubectl candor coverage -A",
 		"fix db -n=team-a":         "team-a/Deployment/db, team-a/StatefulSet/db",
 		"fix web api":              "name one Finding or workload",
-		"images --limit=-1":        "--limit=-1",
 		"suppress pod/web-5d-x2k9b -n=team-a --reason=accepted --dry-run": "name that instead: team-a/Deployment/web",
 	} {
 		out, messages := s.run(t, strings.Fields(typed)...)

@@ -35,9 +35,6 @@ then more entries of that urgency, then more containers, and then an earlier
 detection. Workloads without Pods come last.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a --overdue\n  kubectl candor top -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := checkLimit(limit); err != nil {
-				return err
-			}
 			return o.newTopQuestion(cmd, limit, onlyOverdue).run(cmd, o, contexts)
 		},
 	}

@@ -58,9 +58,6 @@ found no better image, cause says why. If the search is held up, cause has the
 advice for the meantime.`,
 		Example: "  kubectl candor updates -A\n  kubectl candor updates -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := checkLimit(limit); err != nil {
-				return err
-			}
 			return o.newUpdatesQuestion(cmd, limit).run(cmd, o, contexts)
 		},
 	}

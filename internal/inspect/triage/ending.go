@@ -114,10 +114,5 @@ func (e *Ending) IsFixed() bool { return e.Outcome == candorv1alpha1.OutcomeReso
 // String returns a text such as "Resolved: Fixed at 2026-12-01 09:30 UTC by shop/web:1.27.5."
 func (e *Ending) String() string { return string(e.Outcome) + ": " + e.Message }
 
-// evidenceHash matches the end of a stored summary. The hash makes the fingerprint depend on all entries, and means nothing to a person.
-var evidenceHash = regexp.MustCompile(` \[evidence [0-9a-f]+\]`)
-
 // SummaryOf returns a Finding's summary for people.
-func SummaryOf(f *candorv1alpha1.Finding) string { return withoutHash(f.Spec.Summary) }
-
-func withoutHash(text string) string { return evidenceHash.ReplaceAllString(text, "") }
+func SummaryOf(f *candorv1alpha1.Finding) string { return findings.WithoutEvidenceHash(f.Spec.Summary) }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -58,6 +59,8 @@ type UpdateRow struct {
 	ImageUpdates []string `json:"imageUpdates"`
 	Workloads    []string `json:"workloads"`
 	Owners       []string `json:"owners,omitempty"`
+	// ChangesOtherEnvironments is true if the pull request edits a file that other environments can use, or if Candor has not checked that.
+	ChangesOtherEnvironments bool `json:"otherEnvironments,omitempty"`
 
 	Findings []*candorv1alpha1.Finding `json:"-"`
 	Urgency  urgency.Group             `json:"-"`
@@ -69,6 +72,9 @@ type UpdateRow struct {
 // NewUpdateRow describes one ImageUpdate with its step, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow {
 	row := &UpdateRow{Step: step}
+	if nextstep.HasPullRequest(u) {
+		row.ChangesOtherEnvironments = ptr.Deref(u.Status.PullRequest.OtherEnvironments, true)
+	}
 	if row.State == nextstep.Ready {
 		pr := u.Status.PullRequest
 		row.Commit = judgment.JudgedCommit(pr)
@@ -145,6 +151,7 @@ func listUpdates(
 			rows = append(rows, row)
 		}
 		byKey[key].add(u, own, now)
+		byKey[key].ChangesOtherEnvironments = byKey[key].ChangesOtherEnvironments || row.ChangesOtherEnvironments
 	}
 	if len(rows) > 0 {
 		assignTasks(rows, nextstep.NewIndex(updates, now), selected, now)

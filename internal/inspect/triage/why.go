@@ -267,7 +267,7 @@ func (h *History) eventSteps(now time.Time) []WhyRow {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []WhyRow
 	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
-		message := findings.Clean(withoutHash(e.Message), maxTextBytes)
+		message := findings.Clean(findings.WithoutEvidenceHash(e.Message), maxTextBytes)
 		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + message})
 	}
 	return steps

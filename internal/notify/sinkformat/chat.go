@@ -278,7 +278,7 @@ func (e Event) describe(namespace string) section {
 	if e.Suppressed != nil {
 		lines = append(lines, e.Suppressed.describe()...)
 	} else {
-		lines = append(lines, line{code(WithoutEvidenceHash(e.Summary), maxChatSummary)})
+		lines = append(lines, line{code(findings.WithoutEvidenceHash(e.Summary), maxChatSummary)})
 	}
 	if e.Upgrade != "" {
 		lines = append(lines, line{plain("First step: "), code(e.Upgrade, 2*maxChatName)})

@@ -4,7 +4,6 @@
 package sinkformat
 
 import (
-	"regexp"
 	"slices"
 	"time"
 
@@ -60,10 +59,5 @@ func describeText(text string, limit int) section {
 	}
 	return section{{code(cleanText(text), limit)}}
 }
-
-// WithoutEvidenceHash returns a Finding's summary for people. The stored text ends with a hash, because it is part of the fingerprint.
-func WithoutEvidenceHash(summary string) string { return evidenceHash.ReplaceAllString(summary, "") }
-
-var evidenceHash = regexp.MustCompile(` \[evidence [0-9a-f]{16}\]$`)
 
 func cleanText(text string) string { return findings.Clean(text, len(text)) }

@@ -27,6 +27,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
+	"github.com/candor-dev/candor/internal/inspect/triage"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
@@ -464,18 +465,18 @@ func TestAnOlderCommitIsNotBlamedForAMissingApplication(t *testing.T) {
 	f.expect(u, 0, "PullRequestOpen")
 }
 
-func TestAStepSaysWhetherItsPullRequestCanChangeOtherEnvironments(t *testing.T) {
+func TestARowSaysWhetherItsPullRequestCanChangeOtherEnvironments(t *testing.T) {
 	f := newClusterFixture(t)
 	f.git.Commit("main", map[string]string{"apps/west/kustomization.yaml": "namespace: west\nresources: [../base]\n"})
 
 	for namespace, want := range map[string]bool{"east": false, "west": true} {
 		u := f.deploy(namespace, "./apps/"+namespace)
 		f.expect(u, 0, "PullRequestOpen")
-		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(Equal(want), namespace)
+		f.Expect(triage.NewUpdateRow(u, nextstep.Of(u)).ChangesOtherEnvironments).To(Equal(want), namespace)
 
 		f.editStatus(u, func() { u.Status.PullRequest.OtherEnvironments = nil }) // as version 0.12.0 stored it
-		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(BeTrue(), namespace)
+		f.Expect(triage.NewUpdateRow(u, nextstep.Of(u)).ChangesOtherEnvironments).To(BeTrue(), namespace)
 		f.expect(u, poll, "PullRequestOpen")
-		f.Expect(nextstep.Of(u).ChangesOtherEnvironments).To(Equal(want), namespace)
+		f.Expect(triage.NewUpdateRow(u, nextstep.Of(u)).ChangesOtherEnvironments).To(Equal(want), namespace)
 	}
 }
