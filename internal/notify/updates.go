@@ -122,8 +122,8 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// Versions before 0.11.0 did not record whether a message had the link, and an upgrade must not repeat it.
 			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
 			continue
-		case !isChat && u.Status.TradeOff != nil:
-			// A program may deploy whatever it receives, but a trade-off needs a person's decision.
+		case !isChat && u.Status.TradeOff != nil, !isChat && u.Status.Offer().Unconfirmed != nil:
+			// A program may deploy whatever it receives, but these need a person's decision.
 			continue
 		case isChat && step.AwaitsRollout:
 			// Git already has the version. If the rollout needs a person, the digest reports that.

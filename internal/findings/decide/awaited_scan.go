@@ -73,7 +73,7 @@ func (s *step) noteAwaitedRollback(next *candorv1alpha1.FindingSpec) bool {
 	if oldest == 0 || !isUndecided {
 		return false
 	}
-	next.ObservedReason = fmt.Sprintf("The container was rolled back to %s, and Candor awaits its scan.", nameImage(images[oldest], images[0]))
+	next.ObservedReason = fmt.Sprintf("The container runs %s again, and Candor awaits its scan.", nameImage(images[oldest], images[0]))
 	return true
 }
 

@@ -132,7 +132,10 @@ func (s *step) findReturn(images []candorv1alpha1.Artifact, rollbacks []candorv1
 
 	if s.hasReadContainers || s.IsMoving || isTakenBack(rollbacks, images[0]) {
 		for _, container := range s.ownContainers() {
-			oldest = max(oldest, findImageOf(images, container))
+			// Under the current tag, a node can use its own copy of an earlier build, which no user has chosen.
+			if isNodesChoice := container.PinnedDigest == "" && container.Tag == images[0].Tag; !isNodesChoice {
+				oldest = max(oldest, findImageOf(images, container))
+			}
 		}
 	}
 	return oldest

@@ -275,6 +275,7 @@ func TestANodesOldCopyOfATagGetsTheAdviceToUseADigest(t *testing.T) {
 	c.runPod(0, "old")
 
 	NewWithT(t).Expect(c.finding.Spec.ObservedReason).To(ContainSubstring("by digest"))
+	NewWithT(t).Expect(c.finding.Spec.Tracking.Rollbacks).To(BeEmpty())
 }
 
 func TestRollbacksAreTheVersionsThatPeopleHaveTakenBack(t *testing.T) {

@@ -141,7 +141,7 @@ func nameFirst(names []string) string {
 
 // DescribeWithAdvice is like Describe, but adds the advice if there is any.
 func DescribeWithAdvice(u *candorv1alpha1.ImageUpdate) string {
-	if u.Status.Advice == nil || IsRolledBack(u.Status.Offer()) {
+	if u.Status.Advice == nil {
 		return Describe(u)
 	}
 	return Describe(u) + " " + u.Status.Advice.Message

@@ -32,7 +32,11 @@ func debianWith(release, entries string) *findings.Report {
 }
 
 func judgeAgainst(running *findings.Report, tag string, report *findings.Report) candorv1alpha1.Candidate {
-	baseline := Baseline{Report: running, Wanted: sets.New[string](), Filter: policy.Filter{MinRank: findings.Medium}}
+	return judgeFrom(findings.Medium, running, tag, report)
+}
+
+func judgeFrom(minRank findings.Rank, running *findings.Report, tag string, report *findings.Report) candorv1alpha1.Candidate {
+	baseline := Baseline{Report: running, Wanted: sets.New[string](), Filter: policy.Filter{MinRank: minRank}}
 	for _, e := range baseline.Filter.Select(running.Entries).Entries {
 		baseline.Wanted.Insert(e.ID)
 	}
@@ -63,6 +67,12 @@ func TestRemovalsAreUnconfirmedIfARebuildDoesNotExplainTheSilence(t *testing.T) 
 			g.Expect(strings.Contains(c.Message, UnconfirmedCause)).To(Equal(test.want > 0))
 		})
 	}
+}
+
+func TestHiddenEntriesBelowThePolicysSeverityOffsetNoAddition(t *testing.T) {
+	running := debianWith("12", "L/CRITICAL/lib A/HIGH/zlib U/HIGH/unfixed")
+	c := judgeFrom(findings.Critical, running, "1.1.0", debianWith("13", "N/HIGH/lib M/HIGH/lib O/HIGH/lib"))
+	NewWithT(t).Expect(c.Verdict).To(Equal(candorv1alpha1.VerdictTradeOff))
 }
 
 func TestASystemWithoutDataIsNotComparable(t *testing.T) {
@@ -118,20 +128,22 @@ func randomEntries(random *rand.Rand, prefix string, count int, packages ...stri
 	return entries
 }
 
+// The candidates add only libraries. Nothing can reveal a vulnerability that only the unread system has.
 func TestHidingSystemEntriesNeverMakesACandidateWin(t *testing.T) {
 	g := NewWithT(t)
 	contests := 0
 
-	for seed := range uint64(3000) {
+	for seed := range uint64(6000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		present := randomEntries(random, "old", 2+random.IntN(6), "ssl", "unfixed", "lib")
 		running := debianWith("12", strings.Join(present, " "))
 		publish := func(release string) *findings.Report {
 			kept := slices.DeleteFunc(slices.Clone(present), func(string) bool { return random.IntN(2) == 0 })
-			return debianWith(release, strings.Join(slices.Concat(kept, randomEntries(random, "new", random.IntN(2), "lib")), " "))
+			return debianWith(release, strings.Join(slices.Concat(kept, randomEntries(random, "new", random.IntN(4), "lib")), " "))
 		}
 
-		rival := judgeAgainst(running, "rival", publish("12"))
+		minRank := []findings.Rank{findings.Medium, findings.High, findings.Critical}[random.IntN(3)]
+		rival := judgeFrom(minRank, running, "rival", publish("12"))
 		truth := publish([]string{"12", "13"}[random.IntN(2)])
 		hidden := *truth
 		hidden.Entries = slices.DeleteFunc(slices.Clone(truth.Entries), isInSystem)
@@ -143,7 +155,7 @@ func TestHidingSystemEntriesNeverMakesACandidateWin(t *testing.T) {
 		}
 		contests++
 
-		honest, blind := judgeAgainst(running, "subject", truth), judgeAgainst(running, "subject", &hidden)
+		honest, blind := judgeFrom(minRank, running, "subject", truth), judgeFrom(minRank, running, "subject", &hidden)
 		wins := func(c candorv1alpha1.Candidate) bool {
 			return Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: []candorv1alpha1.Candidate{c, rival}}).Tag == c.Tag
 		}

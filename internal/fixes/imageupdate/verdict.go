@@ -99,6 +99,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		c.AddedSuppressed = summarize(sum.accepted)
 	}
 
+	sum.unselected = confirmed.unselected // an entry that may only be hidden offsets no addition
 	c.Verdict = sum.weigh(filter)
 	switch {
 	case len(sum.removed) == 0:

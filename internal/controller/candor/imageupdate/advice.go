@@ -62,6 +62,8 @@ func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1al
 	switch {
 	case p.result.Reason == candorv1alpha1.ReasonImageIgnored:
 		return nil, nil
+	case imageupdate.IsRolledBack(u.Status.Offer()): // any advice would be a way to take that version
+		return nil, nil
 	case imageupdate.WithLinkedOffer(u) != u: // another tool's pull request is the step to take
 		return nil, nil
 	case isSetByChart(u) && u.Status.Offer() != nil:
