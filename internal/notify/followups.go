@@ -40,7 +40,7 @@ type followUp struct {
 // stateWithdrawn is the state of a proposal that a later scan has rejected.
 const stateWithdrawn = "x"
 
-// listFollowUps returns the sink's followUps, the endings first, and otherwise the most urgent first. first is the ImageUpdate of the
+// listFollowUps returns the sink's followUps: the fixes for new exploits, the endings, and then the rest. first is the ImageUpdate of the
 // sink's most urgent task, and can be nil.
 func (r *recipient) listFollowUps(first *candorv1alpha1.ImageUpdate) []followUp {
 	received := parseStepRecords(r.status.NotifiedSteps)
@@ -71,13 +71,19 @@ func (r *recipient) listFollowUps(first *candorv1alpha1.ImageUpdate) []followUp 
 }
 
 func compareFollowUps(a, b followUp) int {
+	return cmp.Or(
+		cmp.Compare(a.class(), b.class()), a.urgency.Compare(b.urgency), cmp.Compare(a.subject, b.subject), cmp.Compare(a.state, b.state))
+}
+
+// class is lower for the followUps that get the first places in a message.
+func (f followUp) class() int {
 	switch {
-	case a.isEnding == b.isEnding:
-		return cmp.Or(a.urgency.Compare(b.urgency), cmp.Compare(a.subject, b.subject), cmp.Compare(a.state, b.state))
-	case a.isEnding:
-		return -1
-	default:
+	case f.isUrgent:
+		return 0
+	case f.isEnding:
 		return 1
+	default:
+		return 2
 	}
 }
 
@@ -94,10 +100,13 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 	defect := defectOf(u, step)
 
 	// The state has no text and no time, because a repeated scan with the same result changes those.
-	state := fmt.Sprint(step.State, step.IsTradeOff, step.PullRequest, defect, step.RolloutKey())
-	if step.Candidate == nil { // The step is advice or a failed search, which only the reason identifies.
+	state := fmt.Sprint(step.State, step.IsTradeOff, step.PullRequest, step.RolloutKey())
+	switch {
+	case defect != "": // The defect is the same news while its replacement starts or stops waiting.
+		state = fmt.Sprint(step.PullRequest, defect)
+	case step.Candidate == nil: // The step is advice or a failed search, which only the reason identifies.
 		state += step.Reason
-	} else if step.Candidate.Unconfirmed != nil { // A later scan can add this warning to a proposal that the sink has received.
+	case step.Candidate.Unconfirmed != nil: // A later scan can add this warning to a proposal that the sink has received.
 		state += "unconfirmed"
 	}
 	f.stepRecord = stepRecord{subjectOf(u, step.Candidate), hash(state)[:stateLength]}
@@ -188,14 +197,19 @@ func (r *recipient) listWithdrawals(u *candorv1alpha1.ImageUpdate, received step
 
 // isDisproved is false after a scan that has merely failed, because the next one can confirm the proposal.
 func isDisproved(c *candorv1alpha1.Candidate) bool {
+	changesNothing := c.Removed != nil && c.Removed.Total == 0 && c.Added != nil && c.Added.Total == 0
+	if changesNothing { // The team has suppressed what the version fixes, which does not speak against it.
+		return false
+	}
 	return imageupdate.IsRefused(c) || imageupdate.IsUnavailable(*c) || c.Reason == candorv1alpha1.UnknownNotComparable
 }
 
 // listChanged returns the followUps whose state the sink has not received.
 //
 // hasAllRecords is false for a sink without digests, and at the first digest after an upgrade from a version that recorded no steps.
-// Such a sink has no record of most steps, so a step without one is a change only if it is an ending.
+// Such a sink has no record of most steps, so a step without one is a change only if it is an ending. The same applies at maxStepRecords.
 func listChanged(list []followUp, received stepRecords, hasAllRecords bool) []followUp {
+	hasAllRecords = hasAllRecords && len(received) < maxStepRecords
 	return slices.DeleteFunc(slices.Clone(list), func(f followUp) bool {
 		state := received.stateOf(f.subject)
 		if state == "" {

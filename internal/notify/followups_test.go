@@ -220,15 +220,14 @@ func TestEndingsThatDoNotFitFollowInTheNextMessages(t *testing.T) {
 
 func TestTheRecordsOfStepsFitIntoTheStatus(t *testing.T) {
 	s := newBusyChannel(t)
-	for i := range maxStepRecords + 10 {
+	for i := range maxStepRecords + 80 {
 		s.propose(fmt.Sprint("service-", i), 100+i)
 	}
 	s.deliver()
 
 	s.Expect(len(s.target.Policy.Status.Sinks[0].NotifiedSteps)).To(BeNumerically("<=", 4096))
-	s.deliverAfter(day)
-	s.deliverAfter(day)
-	s.Expect(s.textAfter(day)).To(BeEmpty())
+	s.deliverAfter(day) // The new Findings are a change.
+	s.Expect(s.daysWithMessages(4)).To(BeEmpty())
 }
 
 func TestAProposalHasItsWarnings(t *testing.T) {
@@ -253,4 +252,18 @@ func TestALaterWarningIsAChangeButTheAgeOfAProposalIsNot(t *testing.T) {
 
 	u.Status.Proposal.Unconfirmed = u.Status.Proposal.Removed
 	s.Expect(s.textAfter(day)).To(ContainSubstring("Unconfirmed"))
+}
+
+func TestRoutineEndingsDoNotDisplaceTheFixForANewExploit(t *testing.T) {
+	s := newBusyChannel(t)
+	for i := range 2 * maxLinks {
+		s.propose(fmt.Sprint("service-", i), 100+i)
+	}
+	forExploitOf(s.time().Time, s.propose("search", 7))
+	s.deliver()
+
+	for i := range 2 * maxLinks {
+		withCaveat(candorv1alpha1.CaveatConflicting)(&s.target.Updates[i])
+	}
+	s.Expect(s.textAfter(day)).To(match.Substrings("Resolve the conflicts", firstPull))
 }

@@ -50,7 +50,13 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 	m.receipt.Announcements = c.summaryAnnouncements(m.Overview)
 	m.receipt.LastOverviewTime = metav1.NewTime(c.now)
 	m.receipt.ConcernsHash = hashConcerns(m.ListConcerns())
-	m.addFollowUps(c.listFollowUps(firstUpdateOf(m.Steps)), 0) // This records the steps that the summary has, and adds none.
+
+	// The summary also stands for the steps that it omits. Otherwise, a backlog would count as changes for days.
+	for _, f := range c.listFollowUps(firstUpdateOf(m.Steps)) {
+		if !f.isEnding || slices.ContainsFunc(m.Steps, f.todo.IsSame) {
+			m.stepRecords = append(m.stepRecords, f.stepRecord)
+		}
+	}
 	return true
 }
 

@@ -119,7 +119,9 @@ func (c chatPlanner) addDigestSteps(m *Message, followUps []followUp) bool {
 	limit := len(m.Steps) + maxLinks
 	postponed := m.addFollowUps(changed, limit)
 	m.PostponedSteps = len(postponed)
-	m.addFollowUps(slices.DeleteFunc(slices.Clone(followUps), func(f followUp) bool { return !f.isUrgent }), limit)
+
+	urgent := slices.DeleteFunc(slices.Clone(followUps), func(f followUp) bool { return !f.isUrgent })
+	m.addFollowUps(urgent, max(limit, len(m.Steps)+1)) // Routine changes must not displace the reminder of a new exploit.
 
 	m.liveSubjects = c.listSubjects()
 	for _, f := range followUps {

@@ -14,7 +14,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/fleet"
-	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // titleOf describes an entry that is no vulnerability. It never quotes the entry's message, which can contain a secret.

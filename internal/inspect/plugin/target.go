@@ -103,7 +103,21 @@ func (o *options) forEachTarget(
 	}
 
 	printOmittedEndings(fitTerminal(cmd.ErrOrStderr()), all, list)
+	printOmittedExclusions(fitTerminal(cmd.ErrOrStderr()), all, list)
 	return nil
+}
+
+// printOmittedExclusions names the Findings that no policy selects any more, if only fixes are shown. Those would read as an all-clear.
+func printOmittedExclusions(w io.Writer, all, shown []candorv1alpha1.Finding) {
+	if slices.ContainsFunc(shown, func(f candorv1alpha1.Finding) bool { return triage.EndingOf(&f) == nil }) {
+		return
+	}
+
+	for _, f := range all {
+		if f.Status.VerificationOutcome == candorv1alpha1.OutcomeOutOfPolicy {
+			printLine(w, "The workload's Finding %s is not fixed, but no policy selects it any more.", f.Name)
+		}
+	}
 }
 
 // maxOmittedEndings is the number of ended Findings that are named below the output for a workload.

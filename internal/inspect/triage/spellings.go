@@ -22,8 +22,10 @@ var (
 	looseCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d{4,})`)
 	// startOfCVE matches what is too short to be a whole CVE ID, such as CVE-2026.
 	startOfCVE = regexp.MustCompile(`^CVE-(\d{4}(-\d{0,3})?)?$`)
+	// spacedCVE is like looseCVE, but also matches a number with letters.
+	spacedCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d\w{3,})`)
 	// meantAsCVE matches an uppercase word that was probably meant as a CVE ID, and wellFormedCVE matches such an ID or its year.
-	meantAsCVE    = regexp.MustCompile(`^CVE[-_\d]`)
+	meantAsCVE    = regexp.MustCompile(`^(CVE|CEV|VCE)[-_:]?\d`)
 	wellFormedCVE = regexp.MustCompile(`^CVE-(\d{4}(-(\d{4,})?)?)?$`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
@@ -47,9 +49,10 @@ func ParseKind(word string) string {
 }
 
 // FindMistypedCVE returns a malformed CVE ID in the text of a search, or an empty string. Such an ID matches nothing, which would read as
-// an all-clear. It is accepted if it is part of an ID that the search has found, because a user can type only the start of an ID.
+// an all-clear. It is accepted if it is part of an ID that the search has found, because a user can type only the start of an ID. A name
+// such as cve-bin-tool is accepted if the search has found anything.
 func FindMistypedCVE(text string, foundIDs []string) string {
-	text = dashes.ReplaceAllString(looseCVE.ReplaceAllString(text, "CVE-$1-$2"), "-")
+	text = dashes.ReplaceAllString(spacedCVE.ReplaceAllString(text, "CVE-$1-$2"), "-")
 	for field := range strings.FieldsSeq(strings.ReplaceAll(strings.ToLower(text), ",", " ")) {
 		field = trimPunctuation(field)
 		ids := extractIDs(field)
@@ -58,7 +61,9 @@ func FindMistypedCVE(text string, foundIDs []string) string {
 		}
 
 		for _, id := range ids {
-			if !meantAsCVE.MatchString(id) || wellFormedCVE.MatchString(id) {
+			isUnmatchedName := strings.HasPrefix(id, "CVE-") && len(foundIDs) == 0
+			isMeantAsCVE := meantAsCVE.MatchString(id) || isUnmatchedName
+			if !isMeantAsCVE || wellFormedCVE.MatchString(id) {
 				continue
 			}
 			if !slices.ContainsFunc(foundIDs, func(found string) bool { return containsFold(found, id) }) {
