@@ -365,7 +365,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.12.0
+    containerImage: ghcr.io/candor-dev/candor:v0.13.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -379,7 +379,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.12.0'
+    olm.skipRange: '>=0.0.0 <0.13.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -399,7 +399,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.12.0
+  name: candor.v0.13.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -564,6 +564,20 @@ spec:
         path: tracking
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: tracking.images[0].repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: tracking.images[0].tag
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: tracking.rollbacks[0].from.repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: tracking.rollbacks[0].from.tag
       - description: |-
           endOfLifeOS is the operating system of the base image, such as "debian 9.13". This field is set only if the scanner reports that the
           operating system no longer receives security updates.
@@ -1729,6 +1743,13 @@ spec:
           candidates, such as "rhacs". This field is unset for "trivy".
         displayName: Provider
         path: provider
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: rollbacks[0].from.repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: rollbacks[0].from.tag
       - description: |-
           urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
           there are none.
@@ -1772,8 +1793,9 @@ spec:
       - description: pullRequest is the state of the change in Git.
         displayName: Pull request
         path: pullRequest
-      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, TooNew,
-          NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+      - description: |-
+          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
+          Obsolete.
         displayName: State
         path: state
       - description: |-
@@ -2369,17 +2391,17 @@ spec:
     ### 1. Install a scanner
 
     Candor does not scan images itself. If the cluster has RHACS,
-    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/v0.12.0/docs/guides/findings/openshift-scanners.md#rhacs).
+    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/v0.13.0/docs/guides/findings/openshift-scanners.md#rhacs).
     Otherwise, install [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with Candor's values:
 
     ```
     helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.34.0 \
       --namespace trivy-system --create-namespace \
-      --values https://github.com/candor-dev/candor/releases/download/v0.12.0/trivy-operator-values.yaml
+      --values https://github.com/candor-dev/candor/releases/download/v0.13.0/trivy-operator-values.yaml
     ```
 
     If Trivy Operator is already installed, or if you have a proxy, a registry mirror or arm64 nodes, read
-    [Trivy Operator](https://github.com/candor-dev/candor/blob/v0.12.0/docs/guides/findings/trivy.md#install) first. The *Community Trivy
+    [Trivy Operator](https://github.com/candor-dev/candor/blob/v0.13.0/docs/guides/findings/trivy.md#install) first. The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its reports.
 
     ### 2. Apply the admission policies
@@ -2388,13 +2410,13 @@ spec:
     OpenShift's console installs Candor in `candor-system`:
 
     ```
-    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.12.0/admission.yaml
+    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.13.0/admission.yaml
     ```
 
     OperatorHub.io installs Candor in `operators`:
 
     ```
-    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.12.0/admission.yaml
+    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.13.0/admission.yaml
     ```
 
     ### 3. Create the policies
@@ -2402,23 +2424,23 @@ spec:
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
     selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
     images, and proposes better ones. With RHACS, first download the file, change its `providers` to `[rhacs, coverage]`, and
-    [add the token for scans](https://github.com/candor-dev/candor/blob/v0.12.0/docs/guides/findings/openshift-scanners.md#scan-fixes).
+    [add the token for scans](https://github.com/candor-dev/candor/blob/v0.13.0/docs/guides/findings/openshift-scanners.md#scan-fixes).
 
     ```
-    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.12.0/setup.yaml
+    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.13.0/setup.yaml
     ```
 
     In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
     RHACS, change the `providers` in the form.
 
-    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.12.0/docs/operations/install.md#change-a-setting) and
-    [trust its CA](https://github.com/candor-dev/candor/blob/v0.12.0/docs/operations/install.md#private-cas), or
-    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.12.0/docs/guides/findings/prioritize.md). On OpenShift, Candor
+    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.13.0/docs/operations/install.md#change-a-setting) and
+    [trust its CA](https://github.com/candor-dev/candor/blob/v0.13.0/docs/operations/install.md#private-cas), or
+    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.13.0/docs/guides/findings/prioritize.md). On OpenShift, Candor
     gets the cluster's proxy settings, and the bundle in OpenShift's catalog trusts the cluster's CAs.
 
     ### 4. Check the installation
 
-    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.12.0), and
+    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.13.0), and
     extract the program to a directory in your `PATH`. The first command waits for the first scans, and names each problem with its remedy.
     The second lists what to fix first.
 
@@ -2429,21 +2451,21 @@ spec:
 
     ### Next steps
 
-    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.12.0/docs/get-started/setup.md),
+    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.13.0/docs/get-started/setup.md),
       download and edit your own copy of `setup.yaml`. It replaces the settings of both policies, so repeat your earlier changes in it.
     * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts.
     * Where the manual names `dist/release-files`, download the file from the release. If Candor is not in `candor-system`,
-      [replace that namespace](https://github.com/candor-dev/candor/blob/v0.12.0/docs/operations/olm.md#use-another-namespace) in the commands and files.
+      [replace that namespace](https://github.com/candor-dev/candor/blob/v0.13.0/docs/operations/olm.md#use-another-namespace) in the commands and files.
 
     ## Permissions
 
     Candor does not change workloads. It cannot list Secrets, and can read six Secrets in its own namespace. A Role lets it read
     `candor-git`, `candor-registry` and `candor-sinks`, and its Pod mounts `candor-llm`, `candor-rhacs` and `candor-fleet`. Apart from the
     certificates that its Pod serves, every other Secret needs a Role that you create.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.12.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.13.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.12.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.13.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -2805,7 +2827,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.12.0
+                image: ghcr.io/candor-dev/candor:v0.13.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -2969,7 +2991,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.12.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.13.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -2983,11 +3005,11 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.12.0
+  - image: ghcr.io/candor-dev/candor:v0.13.0
     name: manager
   - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
     name: shared-page-proxy
-  version: 0.12.0
+  version: 0.13.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

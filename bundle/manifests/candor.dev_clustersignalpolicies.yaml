@@ -1075,6 +1075,12 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    concernsHash:
+                      description: concernsHash identifies what was overdue, exploited
+                        or unscanned in that summary. This field is internal to Candor.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
                     conditions:
                       description: conditions contains the Ready condition of the
                         sink.
@@ -1202,7 +1208,15 @@ spec:
                       type: string
                     lastDigestTime:
                       description: lastDigestTime is the time when the most recent
-                        daily summary or daily message was sent to the sink.
+                        daily summary or daily message was sent to the sink, or omitted
+                        on a quiet day.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    lastOverviewTime:
+                      description: |-
+                        lastOverviewTime is the time when a chat or Email sink last received its initial summary or a daily summary. The next reminder is
+                        due seven summary intervals later.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1217,6 +1231,13 @@ spec:
                       description: name is the name of the sink. The sink defined
                         by spec.webhook is named "webhook".
                       maxLength: 63
+                      type: string
+                    notifiedSteps:
+                      description: |-
+                        notifiedSteps records the state in which a chat or Email sink has received the steps of up to 256 image updates. This field is
+                        internal to Candor.
+                      maxLength: 4096
+                      minLength: 1
                       type: string
                     refusedRecipients:
                       description: refusedRecipients lists the recipients of an Email

@@ -651,6 +651,12 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        fixedBy:
+                          description: |-
+                            fixedBy is the image that brought the fix, with its tag, or with its digest if it has no tag or if only the digest changed. This
+                            field is set only if the outcome is Resolved, and if the report named an image.
+                          maxLength: 1024
+                          type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
                             an ID, a space is written as %20 and a percent sign as
@@ -887,6 +893,12 @@ spec:
                             for a deadline that starts at fixAvailableTime.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        fixedBy:
+                          description: |-
+                            fixedBy is the image that brought the fix, with its tag, or with its digest if it has no tag or if only the digest changed. This
+                            field is set only if the outcome is Resolved, and if the report named an image.
+                          maxLength: 1024
                           type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
@@ -1202,8 +1214,8 @@ spec:
                   later reports. This field is internal to Candor.
                 properties:
                   digests:
-                    description: digests lists the images in which the vulnerabilities
-                      were last reported. This field is unset if that is only evidence.artifact.
+                    description: digests lists the images in which the entries were
+                      last reported. This field is unset if that is only evidence.artifact.
                     items:
                       maxLength: 160
                       type: string
@@ -1265,6 +1277,36 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  images:
+                    description: |-
+                      images lists the images that the container has run without another one beside them, latest first. This field is unset if only
+                      evidence.artifact is known.
+                    items:
+                      description: Artifact is a scanned container image.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    maxItems: 6
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
@@ -1314,6 +1356,47 @@ spec:
                       none, because the entries come from several repositories.
                     maxLength: 1024
                     type: string
+                  rollbacks:
+                    description: |-
+                      rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
+                      the container has moved to its from image again.
+                    items:
+                      description: Rollback records that a container has returned
+                        to an image that another one had replaced.
+                      properties:
+                        from:
+                          description: from is the image that the container has left.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        time:
+                          description: time is the time when Candor saw the earlier
+                            image again.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
+                    maxItems: 5
+                    type: array
+                    x-kubernetes-list-type: atomic
                   ruleProofs:
                     description: |-
                       ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for

@@ -159,6 +159,51 @@ spec:
                   scans its candidates, such as "rhacs". This field is unset for "trivy".
                 maxLength: 63
                 type: string
+              rollbacks:
+                description: |-
+                  rollbacks lists the images that the containers have run, and have left for an earlier one, newest first. Candor does not recommend
+                  these versions again.
+                items:
+                  description: WorkloadRollback is a Rollback with its workload.
+                  properties:
+                    from:
+                      description: from is the image that the container has left.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    time:
+                      description: time is the time when Candor saw the earlier image
+                        again.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    workload:
+                      description: workload is the kind and the name of the workload,
+                        such as "Deployment/web".
+                      maxLength: 400
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               urgency:
                 description: |-
                   urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
@@ -672,6 +717,11 @@ spec:
                       maxItems: 15
                       type: array
                       x-kubernetes-list-type: atomic
+                    confirmedVerdict:
+                      description: confirmedVerdict is the verdict without the unconfirmed
+                        removals. This field is set only together with unconfirmed.
+                      maxLength: 64
+                      type: string
                     digest:
                       description: digest is the digest that the tag referred to when
                         Candor checked it.
@@ -908,10 +958,49 @@ spec:
                       maxLength: 65536
                       type: string
                     removesAllFixable:
-                      description: removesAllFixable is true if the verdict is Better
-                        or TradeOff, and none of the remaining vulnerabilities has
-                        a fix.
+                      description: |-
+                        removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                        vulnerabilities has a fix.
                       type: boolean
+                    rollback:
+                      description: rollback is set if a workload has run the candidate,
+                        and has gone back. The version then counts as declined.
+                      properties:
+                        from:
+                          description: from is the image that the container has left.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        time:
+                          description: time is the time when Candor saw the earlier
+                            image again.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        workload:
+                          description: workload is the kind and the name of the workload,
+                            such as "Deployment/web".
+                          maxLength: 400
+                          type: string
+                      type: object
                     runningIn:
                       description: |-
                         runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -936,6 +1025,101 @@ spec:
                       maxLength: 128
                       minLength: 1
                       type: string
+                    unconfirmed:
+                      description: |-
+                        unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                        system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                      properties:
+                        bySeverity:
+                          description: bySeverity contains the number of vulnerabilities
+                            for each severity.
+                          properties:
+                            critical:
+                              description: critical is the number of entries with
+                                severity CRITICAL.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            high:
+                              description: high is the number of entries with severity
+                                HIGH.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            low:
+                              description: low is the number of entries with severity
+                                LOW.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            medium:
+                              description: medium is the number of entries with severity
+                                MEDIUM.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            unknown:
+                              description: unknown is the number of entries without
+                                a severity.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                          type: object
+                        exploited:
+                          description: exploited is the number of vulnerabilities
+                            that have known exploits.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                        top:
+                          description: top lists up to 20 vulnerabilities, sorted
+                            by known exploits and severity.
+                          items:
+                            description: Vulnerability is a vulnerability in an image.
+                            properties:
+                              exploited:
+                                description: exploited is true if the vulnerability
+                                  has known exploits.
+                                type: boolean
+                              id:
+                                description: id is the ID of the vulnerability, such
+                                  as CVE-2024-1234.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                              package:
+                                description: package is the name of one of the vulnerable
+                                  packages.
+                                maxLength: 128
+                                type: string
+                              severity:
+                                description: 'severity is the severity that the scanner
+                                  reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                                maxLength: 16
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            - severity
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        total:
+                          description: total is the number of vulnerabilities.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                      required:
+                      - total
+                      type: object
                     unreadImages:
                       description: |-
                         unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -946,6 +1130,11 @@ spec:
                       maxItems: 16
                       type: array
                       x-kubernetes-list-type: atomic
+                    unsupportedOS:
+                      description: unsupportedOS is true if the reason is NotComparable
+                        because the scanner has no data for the candidate's operating
+                        system.
+                      type: boolean
                     urgency:
                       description: urgency describes the most urgent vulnerabilities
                         that the candidate removes. It decides the order of pull requests.
@@ -1624,6 +1813,11 @@ spec:
                     maxItems: 15
                     type: array
                     x-kubernetes-list-type: atomic
+                  confirmedVerdict:
+                    description: confirmedVerdict is the verdict without the unconfirmed
+                      removals. This field is set only together with unconfirmed.
+                    maxLength: 64
+                    type: string
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
@@ -1859,10 +2053,49 @@ spec:
                     maxLength: 65536
                     type: string
                   removesAllFixable:
-                    description: removesAllFixable is true if the verdict is Better
-                      or TradeOff, and none of the remaining vulnerabilities has a
-                      fix.
+                    description: |-
+                      removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                      vulnerabilities has a fix.
                     type: boolean
+                  rollback:
+                    description: rollback is set if a workload has run the candidate,
+                      and has gone back. The version then counts as declined.
+                    properties:
+                      from:
+                        description: from is the image that the container has left.
+                        properties:
+                          digest:
+                            description: digest is the image digest, if the scanner
+                              reported it.
+                            maxLength: 160
+                            type: string
+                          registry:
+                            description: registry is the host name of the registry.
+                            maxLength: 256
+                            type: string
+                          repository:
+                            description: repository is the name of the image without
+                              the registry or tag.
+                            maxLength: 256
+                            type: string
+                          tag:
+                            description: tag is the image tag. This field is unset
+                              for images that are referenced by digest.
+                            maxLength: 128
+                            type: string
+                        type: object
+                      time:
+                        description: time is the time when Candor saw the earlier
+                          image again.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      workload:
+                        description: workload is the kind and the name of the workload,
+                          such as "Deployment/web".
+                        maxLength: 400
+                        type: string
+                    type: object
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -1886,6 +2119,101 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  unconfirmed:
+                    description: |-
+                      unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                      system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
                   unreadImages:
                     description: |-
                       unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -1896,6 +2224,11 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  unsupportedOS:
+                    description: unsupportedOS is true if the reason is NotComparable
+                      because the scanner has no data for the candidate's operating
+                      system.
+                    type: boolean
                   urgency:
                     description: urgency describes the most urgent vulnerabilities
                       that the candidate removes. It decides the order of pull requests.
@@ -2112,15 +2445,15 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
                             status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
                         scanObjection:
                           description: |-
-                            scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff or None. It applies until
-                            another scan is complete. This field is unset before the first scan.
+                            scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff, UnconfirmedRemovals or
+                            None. It applies until another scan is complete. This field is unset before the first scan.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2172,6 +2505,11 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  otherEnvironments:
+                    description: |-
+                      otherEnvironments is true if the pull request edits a file that other environments can use too. This field is unset until Candor has
+                      checked that.
+                    type: boolean
                   others:
                     description: |-
                       others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
@@ -2421,6 +2759,12 @@ spec:
                     description: kind is Tags, Chart or None.
                     maxLength: 64
                     type: string
+                  networkHash:
+                    description: networkHash lets Candor detect that the manager has
+                      other allowed networks or mirrors. The format is internal to
+                      Candor.
+                    maxLength: 64
+                    type: string
                   newestChartVersion:
                     description: newestChartVersion is the newest version of the chart
                       that is not deprecated and supports the cluster. It can be the
@@ -2543,6 +2887,10 @@ spec:
                       started.
                     maxLength: 63
                     type: string
+                  renewal:
+                    description: renewal is true if the scan only repeats a week-old
+                      one for the proposal or the trade-off.
+                    type: boolean
                   requests:
                     description: requests identifies the images in a running scan
                       that needs no Jobs. The format is internal to Candor.
@@ -2574,8 +2922,9 @@ spec:
                 maxLength: 16
                 type: string
               state:
-                description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
-                  TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+                description: |-
+                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
+                  Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -2994,6 +3343,11 @@ spec:
                     maxItems: 15
                     type: array
                     x-kubernetes-list-type: atomic
+                  confirmedVerdict:
+                    description: confirmedVerdict is the verdict without the unconfirmed
+                      removals. This field is set only together with unconfirmed.
+                    maxLength: 64
+                    type: string
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
@@ -3229,10 +3583,49 @@ spec:
                     maxLength: 65536
                     type: string
                   removesAllFixable:
-                    description: removesAllFixable is true if the verdict is Better
-                      or TradeOff, and none of the remaining vulnerabilities has a
-                      fix.
+                    description: |-
+                      removesAllFixable is true if the verdict is Better or TradeOff, no removal is unconfirmed, and none of the remaining
+                      vulnerabilities has a fix.
                     type: boolean
+                  rollback:
+                    description: rollback is set if a workload has run the candidate,
+                      and has gone back. The version then counts as declined.
+                    properties:
+                      from:
+                        description: from is the image that the container has left.
+                        properties:
+                          digest:
+                            description: digest is the image digest, if the scanner
+                              reported it.
+                            maxLength: 160
+                            type: string
+                          registry:
+                            description: registry is the host name of the registry.
+                            maxLength: 256
+                            type: string
+                          repository:
+                            description: repository is the name of the image without
+                              the registry or tag.
+                            maxLength: 256
+                            type: string
+                          tag:
+                            description: tag is the image tag. This field is unset
+                              for images that are referenced by digest.
+                            maxLength: 128
+                            type: string
+                        type: object
+                      time:
+                        description: time is the time when Candor saw the earlier
+                          image again.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      workload:
+                        description: workload is the kind and the name of the workload,
+                          such as "Deployment/web".
+                        maxLength: 400
+                        type: string
+                    type: object
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -3256,6 +3649,101 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  unconfirmed:
+                    description: |-
+                      unconfirmed contains the removed vulnerabilities that may only be hidden, because the scanner may not have checked the candidate's
+                      system packages. They do not count when Candor chooses among candidates, and the update needs a review.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
                   unreadImages:
                     description: |-
                       unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
@@ -3266,6 +3754,11 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  unsupportedOS:
+                    description: unsupportedOS is true if the reason is NotComparable
+                      because the scanner has no data for the candidate's operating
+                      system.
+                    type: boolean
                   urgency:
                     description: urgency describes the most urgent vulnerabilities
                       that the candidate removes. It decides the order of pull requests.

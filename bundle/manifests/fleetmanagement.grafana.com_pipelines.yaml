@@ -249,7 +249,8 @@ spec:
                       errors lists up to three errors that Candor attributes to this pipeline, most frequent first. An error remains after a failed poll
                       and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
                       a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
-                      another collector also removes the error.
+                      another collector also removes the error. An error with several suspects waits for a stopped collector only until one of
+                      that collector's pipelines changes.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -297,8 +298,8 @@ spec:
                     type: integer
                   lost:
                     description: |-
-                      lost is the number of silent collectors that stopped after the pipeline's last change, less the new collectors that run the pipeline
-                      in their place. If more than 10% of the collectors are lost, the Applied condition is not True.
+                      lost is the number of silent collectors that stopped within 15 minutes after the pipeline's last change, less the new collectors that
+                      run the pipeline in their place. If more than 10% of the collectors are lost, the Applied condition is not True.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -313,7 +314,8 @@ spec:
                   silent:
                     description: |-
                       silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
-                      while loading or rejecting the pipeline keeps that state instead.
+                      while loading or rejecting the pipeline keeps that state instead. A rejection counts only until one of the collector's pipelines
+                      changes.
                     format: int32
                     maximum: 2147483647
                     minimum: 0

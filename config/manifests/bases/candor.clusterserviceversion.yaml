@@ -875,6 +875,20 @@ spec:
         path: tracking
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: tracking.images[0].repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: tracking.images[0].tag
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: tracking.rollbacks[0].from.repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: tracking.rollbacks[0].from.tag
       - description: |-
           endOfLifeOS is the operating system of the base image, such as "debian 9.13". This field is set only if the scanner reports that the
           operating system no longer receives security updates.
@@ -1006,6 +1020,13 @@ spec:
           candidates, such as "rhacs". This field is unset for "trivy".
         displayName: Provider
         path: provider
+      - description: repository is the name of the image without the registry or tag.
+        displayName: Image
+        path: rollbacks[0].from.repository
+      - description: tag is the image tag. This field is unset for images that are
+          referenced by digest.
+        displayName: Tag
+        path: rollbacks[0].from.tag
       - description: |-
           urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
           there are none.
@@ -1049,8 +1070,9 @@ spec:
       - description: pullRequest is the state of the change in Git.
         displayName: Pull request
         path: pullRequest
-      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, TooNew,
-          NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+      - description: |-
+          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
+          Obsolete.
         displayName: State
         path: state
       - description: |-
