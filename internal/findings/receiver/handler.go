@@ -18,6 +18,7 @@ import (
 	"github.com/go-logr/logr"
 	"golang.org/x/time/rate"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/lru"
 
@@ -147,7 +148,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 }
 
 func (h *handler) refuseUnavailable(policy types.NamespacedName, err error) response {
-	h.Log.Error(err, "Failed to process a signal", "signalPolicy", policy)
+	h.Log.Error(err, "Failed to process a signal", "SignalPolicy", klog.KRef(policy.Namespace, policy.Name))
 	h.Metrics.countRefused(ReasonUnavailable)
 	return response{status: http.StatusServiceUnavailable, retryAfter: 1, Error: "the Kubernetes API is not available: retry later"}
 }

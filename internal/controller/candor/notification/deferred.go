@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify"
@@ -148,6 +149,7 @@ func updateRefusal(status *candorv1alpha1.SinkStatus, latest candorv1alpha1.Refu
 func (r *Reconciler) resend(
 	ctx context.Context, target notify.Target, to Destination, compressed []byte, address candorv1alpha1.EmailAddress,
 ) ([]candorv1alpha1.RefusedRecipient, error) {
+	ctx = logf.IntoContext(ctx, logf.FromContext(ctx).WithValues("cause", "the mail server had deferred the recipient"))
 	if content, err := decompress(compressed); err == nil {
 		return r.Sinks.sendMail(ctx, to, content, address)
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -30,7 +31,7 @@ func (r *Reconciler) readFinding(ctx context.Context, cached *candorv1alpha1.Fin
 	notOlder := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: cached.ResourceVersion}}
 	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name, notOlder)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to read a Finding for a notification", "finding", cached.Name)
+		logf.FromContext(ctx).Error(err, "Failed to read a Finding for a notification", "Finding", klog.KObj(cached))
 	}
 	return f, err == nil && f != nil && f.UID == cached.UID
 }
@@ -43,7 +44,7 @@ func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Fin
 	}
 	entries, err := r.readEntries(ctx, f)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to read a Finding's reports for a notification", "finding", cached.Name)
+		logf.FromContext(ctx).Error(err, "Failed to read a Finding's reports for a notification", "Finding", klog.KObj(cached))
 	}
 	return notify.Details{Finding: f, Entries: entries}, err == nil
 }
@@ -80,7 +81,7 @@ func (r *Reconciler) ruleReader(ctx context.Context) func(namespace string) (sup
 		}
 		rules, err := cache.ListRules(ctx, r.Client, namespace)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to read the Suppressions for a notification", "findingNamespace", namespace)
+			logf.FromContext(ctx).Error(err, "Failed to read the Suppressions for a notification", "Namespace", klog.KRef("", namespace))
 			return nil, false
 		}
 		byNamespace[namespace] = rules
@@ -94,7 +95,7 @@ func (r *Reconciler) awaitedRescans(
 ) ([]findings.Identity, bool) {
 	awaited, err := r.Reports.AwaitedRescans(ctx, f, item)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to find the other containers with a Finding's previous image", "finding", f.Name)
+		logf.FromContext(ctx).Error(err, "Failed to find the other containers with a Finding's previous image", "Finding", klog.KObj(f))
 	}
 	return slices.DeleteFunc(awaited, func(id findings.Identity) bool { return !governs(id.Namespace) }), err == nil
 }

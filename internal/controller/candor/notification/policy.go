@@ -138,7 +138,7 @@ func (r *Reconciler) reportNewFailure(ctx context.Context, p client.Object, befo
 	if previous != nil && previous.Message == ready.Message {
 		return
 	}
-	ctrl.LoggerFrom(ctx).Info("A sink is failing", "reason", ready.Reason, "message", ready.Message)
+	ctrl.LoggerFrom(ctx).Info("A sink is failing", "reason", ready.Reason, "error", ready.Message)
 	note := fmt.Sprintf("Sink %s: %s", after.Name, ready.Message)
 	if p.GetNamespace() == "" {
 		// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about the sinks.

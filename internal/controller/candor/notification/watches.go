@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -48,7 +49,11 @@ func (r *Reconciler) setUp(mgr manager.Manager, options controller.TypedOptions[
 		if key == nil {
 			return log
 		}
-		return log.WithValues("namespace", key.Namespace, "policy", key.Policy, "sink", key.Sink)
+		policyKind := "SignalPolicy"
+		if key.Namespace == "" {
+			policyKind = "ClusterSignalPolicy"
+		}
+		return log.WithValues(policyKind, klog.KRef(key.Namespace, key.Policy), "namespace", key.Namespace, "sink", key.Sink)
 	}
 	_, isCluster := kind.(*candorv1alpha1.ClusterSignalPolicy)
 	err := builder.TypedControllerManagedBy[SinkKey](mgr).Named(name).WithOptions(options).

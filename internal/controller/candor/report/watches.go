@@ -12,6 +12,7 @@ import (
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
@@ -169,11 +170,11 @@ func (r *Reconciler) recordDroppedReport(ctx context.Context, reportType finding
 		return
 	}
 	r.Metrics.CountDroppedReport(reportType.Provider, drop.Reason)
-	log := logf.FromContext(ctx).WithValues("kind", reportType.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
+	log := logf.FromContext(ctx).WithValues(reportType.Kind.Kind, klog.KObj(report))
 	if drop.Reason == findings.DropScanJob || drop.Reason == findings.DropOwnReport || drop.Reason == findings.DropClusterLimit {
 		log = log.V(1) // these reports are routine, or too many
 	}
-	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
+	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "cause", drop.Detail)
 }
 
 // watchProviders enqueues a provider's identities when its reports have been listed, its CRD has been removed, or it has failed. Each of these
