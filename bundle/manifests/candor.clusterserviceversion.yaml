@@ -564,20 +564,6 @@ spec:
         path: tracking
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: repository is the name of the image without the registry or tag.
-        displayName: Image
-        path: tracking.images[0].repository
-      - description: tag is the image tag. This field is unset for images that are
-          referenced by digest.
-        displayName: Tag
-        path: tracking.images[0].tag
-      - description: repository is the name of the image without the registry or tag.
-        displayName: Image
-        path: tracking.rollbacks[0].from.repository
-      - description: tag is the image tag. This field is unset for images that are
-          referenced by digest.
-        displayName: Tag
-        path: tracking.rollbacks[0].from.tag
       - description: |-
           endOfLifeOS is the operating system of the base image, such as "debian 9.13". This field is set only if the scanner reports that the
           operating system no longer receives security updates.
@@ -1743,13 +1729,6 @@ spec:
           candidates, such as "rhacs". This field is unset for "trivy".
         displayName: Provider
         path: provider
-      - description: repository is the name of the image without the registry or tag.
-        displayName: Image
-        path: rollbacks[0].from.repository
-      - description: tag is the image tag. This field is unset for images that are
-          referenced by digest.
-        displayName: Tag
-        path: rollbacks[0].from.tag
       - description: |-
           urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
           there are none.

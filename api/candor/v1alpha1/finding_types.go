@@ -246,7 +246,7 @@ type Tracking struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=6
-	Images []Artifact `json:"images,omitempty"`
+	Images []TrackedImage `json:"images,omitempty"`
 
 	// rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
 	// the container has moved to its from image again.
@@ -256,11 +256,14 @@ type Tracking struct {
 	Rollbacks []Rollback `json:"rollbacks,omitempty"`
 }
 
+// TrackedImage is an Artifact that OpenShift's console does not show. Operator SDK generates no descriptors for an alias.
+type TrackedImage = Artifact
+
 // Rollback records that a container has returned to an image that another one had replaced.
 type Rollback struct {
 	// from is the image that the container has left.
 	// +optional
-	From Artifact `json:"from,omitzero"`
+	From TrackedImage `json:"from,omitzero"`
 
 	// time is the time when Candor saw the earlier image again.
 	// +optional
