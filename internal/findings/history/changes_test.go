@@ -141,7 +141,7 @@ func TestARecordMovesOnlyToAnIDThatReplacesIt(t *testing.T) {
 			[]string{"A HIGH 0 New@0 Resolved@2", "B HIGH 1 New@1"},
 		},
 	} {
-		NewWithT(t).Expect(describe(replay(test.scans))).To(ConsistOf(test.want), name)
+		NewWithT(t).Expect(describe(replay(test.scans))).To(ConsistOf(test.want), name+"\n"+legend)
 	}
 }
 

@@ -58,7 +58,11 @@ func (s Scan) with(change func(*Scan)) Scan {
 	return s
 }
 
-// describe formats each item as ID, severity, first-seen day and the other facts with their days.
+// legend explains the result of describe in the message of a failure.
+const legend = `Each line is an ID, its severity, the day when it was first seen, and further facts as "fact@day". The facts are its last
+change, "fix" for a published fix, "start" and "fixStart" for the starts of its deadlines, and its outcome.`
+
+// describe formats each item as legend explains.
 func describe(h *candorv1alpha1.History) []string {
 	var lines []string
 	for _, i := range slices.Concat(OpenEntries(h), ClosedEntries(h)) {
@@ -177,7 +181,7 @@ func TestUpdateRecordsEachID(t *testing.T) {
 				h = Update(h, test.scans[day], onDay(day)).History
 				g.Expect(Update(h, test.scans[day], onDay(day+200)).History).To(BeIdenticalTo(h), "the same scan changes nothing")
 			}
-			g.Expect(describe(h)).To(Equal(test.want))
+			g.Expect(describe(h)).To(Equal(test.want), legend)
 		})
 	}
 }

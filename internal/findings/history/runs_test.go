@@ -127,7 +127,7 @@ func TestAProofFixesOnlyAnIDThatWasClosedWithoutAFix(t *testing.T) {
 			}
 
 			g := NewWithT(t)
-			g.Expect(describe(result.History)).To(Equal(test.want))
+			g.Expect(describe(result.History)).To(Equal(test.want), legend)
 			g.Expect(result.Fixed).To(HaveLen(test.fixes))
 		})
 	}
