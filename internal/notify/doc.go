@@ -33,7 +33,10 @@
 //	digest        the daily summary; without changes, a chat sink receives it only as a reminder
 //	state         the part of a Finding's status that causes an event about the whole Finding, such as its severity
 //	record        what a Finding stores for one sink: the last state that the sink received, and a time in the history
+//	pending       changed, but not yet recorded as received by the sink; a pendingEvent goes from a known state to the current one
 //	known         what the sink is taken to have received, from a record or from its summary
+//	summarized    the time up to which the summary stands for all changes: one quiet period of 30 seconds before it was sent
+//	rank          a severity as a number, which is higher for a more severe one; findings.Unknown is the lowest
 //	verdict       a planner's decision about one Finding: an event, or the reason why there is none
 //	silent event  an event that is recorded without a message
 //	view          an ID's severity, fix and exploit at one time, under the sink's own policy and minimum severity
@@ -46,6 +49,7 @@
 //	storm         25 or more changes in quick succession, as after an update of the scanner's database
 //	offer         an ImageUpdate's proposal or trade-off
 //	receipt       the fields that the delivery of a message sets in the sink's status
+//	wait          the time until the controller plans again, unless a resource changes first; maxWait, one day, means that nothing is due
 //
 // These concern only chat:
 //
@@ -54,13 +58,30 @@
 //	survey         a search of all of the sink's Findings for that knowledge
 //	line           one change to the IDs of one package, with the workloads that have it
 //	announcement   a line that the sink's status records, so that it outlasts deleted Findings
+//	announcing     the part of a Message that turns its lines into announcements on delivery; if it is zero, the lines are not recorded
 //	all-clear      the line that an ID is fixed in all of the sink's workloads
 //	daily message  the digest, or for a sink without digests, a message with only the deferred changes and the changed steps
 //	deferral       the part of a record that leaves a Finding's changes to the next daily message
+//	digested       like summarized, for the last digest; it is zero except in forDigest's planner, which finds the events that a sink omits
 //	overview       the counts in a summary or a digest
 //	task           the work that removes some IDs, as package nextstep ranks it; a sinkformat.Todo prints a task or a single step
 //	follow-up      a step that waits for a person, or its ending: a defect of the pull request, a decline or a withdrawal
 //	concern        something that a reminder repeats because it is overdue, exploited or unscanned
+//
+// # States
+//
+// A state's status field holds the severity while the Finding is open, and otherwise "Resolved" or "Suppressed". Its recurrences field
+// holds status.timesRecurred as text, so "0" differs from an empty, unknown count. Its exploited field is the latest date on which one of
+// the IDs entered the catalog of known exploited vulnerabilities (KEV). Dates are text that sorts by time. record.go encodes the fields as
+// in "HIGH/0". Some values have a special meaning:
+//
+//	the zero state         isNew is true: the Finding is not verified yet or, in a record, the sink has confirmed no event about it
+//	suppressedState        the whole Finding is suppressed or, in a record, the sink has not confirmed the end of that suppression
+//	unconfirmedRecurrence  "Resolved" without a count: the sink has not confirmed the Recurred event
+//	a severity alone       a guess that the sink received an unconfirmed event before the Finding ended
+//
+// A sink can accept a request whose response is lost. The known state is therefore recorded before a delivery, and the current one after
+// it. In between, the event is unconfirmed. A position has its own isNew, which is true if the sink has received nothing about the Finding.
 //
 // # Design
 //
