@@ -263,7 +263,7 @@ pages:
 
 - files: docs/guides/fleet/rollout.md
   replace:
-    --timeout=10m: --timeout=2m
+    --timeout=20m: --timeout=2m
 
 - files: docs/guides/fleet/pipelines.md
   before:
@@ -274,7 +274,7 @@ pages:
     condition=Validated: kubectl annotate fmp logs -n fleet fleetmanagement.grafana.com/dry-run=true
   replace:
     NAME -n NAMESPACE: logs -n fleet
-    --timeout=10m: --timeout=1m
+    --timeout=20m: --timeout=1m
 
 - files: docs/guides/fleet/attributes.md
   before:
