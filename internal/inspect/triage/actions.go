@@ -45,6 +45,7 @@ func (t Trigger) Name() string {
 	return strings.TrimSpace(strings.Join([]string{prefix, t.ID, t.Package, t.Fixed}, " "))
 }
 
+// triggerOf names the first package that has a fix, or the first package at all if the vulnerability has no fix.
 func triggerOf(d *Detail) Trigger {
 	t := Trigger{ID: d.ID, HasFix: !d.NoFix}
 	for _, e := range d.SelectedEntries() {
@@ -79,6 +80,7 @@ func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, isI
 		case nextstep.TakeStep:
 			actions = append(actions, &Action{Tasks: []*nextstep.Task{task}, Details: own})
 		case nextstep.Mitigate:
+			// A mitigation is about one vulnerability, so each vulnerability gets its own Action.
 			for i, d := range own {
 				add(triggerOf(d), task, own[i:i+1])
 			}
@@ -102,7 +104,8 @@ func listTasks(
 	byTask := map[*nextstep.Task][]*Detail{}
 	for all := range SplitByFinding(details) {
 		update := updateOf(all[0])
-		known := slices.DeleteFunc(slices.Clone(all), func(d *Detail) bool { return !d.NoFix && !d.HasFix() }) // some tools report no versions
+		// If a tool reports no versions, it is unknown whether a vulnerability has a fix, and so which Task it needs.
+		known := slices.DeleteFunc(slices.Clone(all), func(d *Detail) bool { return !d.NoFix && !d.HasFix() })
 		tasks := list.AddVulnerabilities(all[0].Finding, update, func(yield func(string, urgency.Entry) bool) {
 			for _, d := range known {
 				if !yield(d.ID, d.urgencyAt(now)) {

@@ -55,7 +55,7 @@ type Match struct {
 
 // ListMatches returns a Match for each ID in the sorted occurrences, exploited and most severe first, and their Tally.
 func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
-	matches, positions, last := []Match{}, map[string]int{}, map[string]int{}
+	matches, positions, lastContainer := []Match{}, map[string]int{}, map[string]int{}
 	var tally Tally
 	for i, o := range occurrences {
 		if i == 0 || !o.IsInSameContainer(occurrences[i-1]) {
@@ -68,8 +68,9 @@ func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([
 		m.Severity = max(findings.RankOf(m.Severity), findings.RankOf(o.Severity)).String()
 		m.IsExploited = m.IsExploited || o.IsExploited
 		m.Packages, m.Images = AddName(m.Packages, o.Package), AddName(m.Images, o.Image)
-		if last[o.ID] != tally.Containers {
-			last[o.ID] = tally.Containers
+		// tally.Containers is also the number of the current container. An ID counts once in it, even if several packages have the ID.
+		if lastContainer[o.ID] != tally.Containers {
+			lastContainer[o.ID] = tally.Containers
 			m.Containers++
 			tally.Occurrences++
 		}

@@ -43,7 +43,8 @@ type ContainerCoverage struct {
 // Workload returns KIND/NAME.
 func (c ContainerCoverage) Workload() string { return c.Kind + "/" + c.Name }
 
-// Basis states what an answer rests on. Show it with every answer, because an empty one reads as "safe".
+// Basis describes how complete and how current the data behind a result is. Show it with every result, because users take an empty result
+// to mean that they are safe.
 type Basis struct {
 	Containers []ContainerCoverage
 	// Unknown lists the reasons why Containers is incomplete.
@@ -90,6 +91,7 @@ func (s *Search) Basis(ctx context.Context, in BasisInput) (Basis, error) {
 	if s.PartialCoverage != "" {
 		b.Unknown = []string{s.PartialCoverage}
 	}
+	// providers holds the providers in use in each namespace. The open Findings show them even if the user cannot read the policies.
 	open, providers := map[findings.Identity]*candorv1alpha1.Finding{}, map[string][]string{}
 	for i := range in.Findings {
 		if f := &in.Findings[i]; verify.IsOpen(outcomeOf(f)) {
@@ -99,6 +101,7 @@ func (s *Search) Basis(ctx context.Context, in BasisInput) (Basis, error) {
 	owners := s.Owners(in.Findings, in.Ownership)
 	b.Containers = slices.Grow(b.Containers, len(containers))
 	for i, c := range containers {
+		// The containers of a namespace are adjacent, so this runs once for each namespace.
 		if i == 0 || containers[i-1].Namespace != c.Namespace {
 			for _, p := range in.Policies.For(findings.Identity{Namespace: c.Namespace}) {
 				providers[c.Namespace] = append(providers[c.Namespace], p.Spec.Providers...)
@@ -128,7 +131,8 @@ func ListStale(list []candorv1alpha1.Finding) []*candorv1alpha1.Finding {
 
 func isScanner(name string) bool { return provider.ClassOf(name) == findings.ClassVulnerability }
 
-// considerUnreadReports lets the Findings stand in for the reports that only the manager has read.
+// considerUnreadReports corrects the Cause of a container that seems not to be scanned. If one of the providers is a scanner whose reports
+// only the manager has read, the container's open Findings show whether it is scanned.
 func (s *Search) considerUnreadReports(
 	c coverage.Container, providers []string, open map[findings.Identity]*candorv1alpha1.Finding,
 ) ContainerCoverage {
@@ -141,14 +145,14 @@ func (s *Search) considerUnreadReports(
 			continue
 		}
 
-		// The manager has recorded why the container is not scanned.
+		// The manager has recorded why the container is not scanned. The ID of that Finding's first entry is the Cause.
 		if f := open[c.Identity(coverage.Provider)]; f != nil && f.Spec.Evidence != nil && len(f.Spec.Evidence.Top) > 0 {
 			result.Cause = coverage.Cause(f.Spec.Evidence.Top[0].ID)
 			result.Remedy = result.Cause.Describe()
 			return result
 		}
 
-		// An open Finding without a reason shows that the manager has a current report.
+		// An open Finding without a spec.observedReason shows that the manager has a current report.
 		if f := open[c.Identity(name)]; f != nil && f.Spec.ObservedReason == "" {
 			result.Cause, result.Remedy = "", ""
 			return result
@@ -299,6 +303,7 @@ func (b Basis) DescribeStale() string {
 
 // scansAllStale reports whether the container of each stale Finding is known to be scanned.
 func (b Basis) scansAllStale() bool {
+	// All identities get the same provider, so that only their containers are compared.
 	scanned, unscanned := sets.New[findings.Identity](), sets.New[findings.Identity]()
 	for i := range b.Containers {
 		if c := &b.Containers[i]; c.Cause == "" {

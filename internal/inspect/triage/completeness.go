@@ -56,14 +56,17 @@ func (c *Completeness) AddFinding(f *candorv1alpha1.Finding, name string, now ti
 	}
 }
 
-// IsUnconfirmedAt reports whether f has been stale since a time or longer, so that its next report can change the Records of that time.
+// IsUnconfirmedAt reports whether f is stale and was already unconfirmed at the given time. An export for that time is not final, because
+// f's next report decides what its entries were.
 func IsUnconfirmedAt(f *candorv1alpha1.Finding, at time.Time) bool {
 	switch h := f.Spec.History; {
 	case outcomeOf(f) != candorv1alpha1.OutcomeStale:
 		return false
 	case h != nil && len(h.Open) > 0:
+		// The Finding became stale as a whole, and its history still lists the IDs as open.
 		return !closedTime(f).After(at)
 	default:
+		// Each ID has its own time, because IDs can vanish from the reports before their Finding becomes stale.
 		return slices.ContainsFunc(ListRecordsAt(f, nil, at), func(r *Record) bool { return r.IsLastKnown })
 	}
 }

@@ -45,6 +45,7 @@ func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) 
 		return nil, nil, err
 	}
 	decisions := []Decision{}
+	// Without a report, only the entries in the Finding's evidence are matched.
 	entries, matches := p.matchRules(f, *cmp.Or(view.Report, &findings.Report{Artifact: f.Spec.Evidence.Artifact, Entries: listStoredEntries(f)}))
 	for i, e := range entries {
 		for _, m := range matches[i] {
@@ -78,6 +79,7 @@ func matchEntries(rules suppression.Rules, f, scanned *candorv1alpha1.Finding, e
 	for _, m := range suppression.MatchEntries(rules, scanned, entries, at) {
 		matches[m.Entry] = append(matches[m.Entry], m)
 	}
+	// A rule that suppresses the whole Finding applies to each entry. ForFinding returns only one rule, so it gets one at a time.
 	for i := range rules {
 		if rule := suppression.ForFinding(rules[i:i+1], f, at); rule != nil {
 			for entry := range matches {
@@ -162,8 +164,8 @@ func (p *Planner) Assess(ctx context.Context, list []candorv1alpha1.Finding) ([]
 	return assessments, warnings, nil
 }
 
-// chooseRule returns the Suppression or ClusterSuppression that determines an entry's status in one workload, or nil. A rule that gives a
-// result of triage takes precedence over one that does not.
+// chooseRule returns the Suppression or ClusterSuppression that determines an entry's status in one workload, or nil. A rule with a
+// category or a justification takes precedence, because its author has assessed the vulnerability.
 func chooseRule(matches []suppression.Match) *suppression.Rule {
 	var triaged, other *suppression.Rule
 	for _, m := range matches {
@@ -190,7 +192,8 @@ func moreCautious(a, b *suppression.Rule) *suppression.Rule {
 	return a
 }
 
-// statusOf returns not_affected only if the rule's author has claimed that. A rule without a result of triage merely hides an entry.
+// statusOf returns not_affected only if the rule's author has claimed that. A rule with neither a category nor a justification merely hides
+// an entry, and an accepted risk admits that the image is affected.
 func statusOf(r *suppression.Rule) candorv1alpha1.VEXStatus {
 	isUntriaged := r.Spec.Category == "" && r.Spec.Justification == ""
 	if r.Spec.Category == candorv1alpha1.CategoryAcceptedRisk || isUntriaged {

@@ -40,7 +40,7 @@ type ScannedImage struct {
 
 	// revisions holds the reports about each image during a rollout. It is empty if there is only one report.
 	revisions []findings.Report
-	// ignored is the result of findIgnored.
+	// ignored holds the packages of an ID that are suppressed or not selected, although other packages of that ID may be open.
 	ignored sets.Set[entryKey]
 }
 
@@ -123,7 +123,9 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		first := len(details)
 		for _, id := range r.IDs {
 			d := Detail{ID: id, Record: r, Image: image}
-			if r.Outcome == "" || !isOpen { // a Finding that has ended keeps its last evidence
+			// The entries of an open Finding describe the present, so they say nothing about its closed IDs. A Finding that is not open keeps its
+			// last evidence, which does describe them.
+			if r.Outcome == "" || !isOpen {
 				d.Entries = byID[history.Key(id)]
 			}
 			details = append(details, d)
@@ -164,7 +166,7 @@ func listStoredEntries(f *candorv1alpha1.Finding) []findings.Entry {
 
 // HasFix reports whether a fixed version is known.
 func (d *Detail) HasFix() bool {
-	// NoFix is also false if a tool reports no versions.
+	// NoFix is also false if a tool reports no versions. It therefore proves a fix only for a scanner, or if the evidence counts a fix.
 	evidence := d.Finding.Spec.Evidence
 	namesAnyFix := evidence != nil && evidence.Fixable > 0
 	reportsVersions := namesAnyFix || HasPackages(d.Finding)

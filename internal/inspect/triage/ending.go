@@ -73,6 +73,7 @@ type Ending struct {
 func EndingOf(f *candorv1alpha1.Finding) *Ending {
 	e := &Ending{Outcome: outcomeOf(f)}
 	when := ""
+	// Candor writes the outcome to the spec first. Until the status has it too, the times in the status are those of an earlier change.
 	if isRecorded := f.Status.VerificationOutcome == e.Outcome; isRecorded && !closedTime(f).Time.IsZero() {
 		e.Time = closedTime(f)
 		when = " at " + formatTime(e.Time)

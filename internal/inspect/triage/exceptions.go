@@ -106,7 +106,8 @@ type Exception struct {
 // suppressedMessage matches the message of the Suppressed condition if a ClusterSuppression covers the whole Finding.
 var suppressedMessage = regexp.MustCompile(`^Suppressed by ClusterSuppression/([-.a-z0-9]+)(?: until (\S+))?: (.*)$`)
 
-// listUnreadable returns what f shows about the cluster-scoped rules that suppress it but are missing from rules.
+// listUnreadable returns the cluster-scoped rules that f names as suppressing it, but that are missing from rules because the user cannot
+// read them. f names a rule for single entries in its evidence, and a rule for the whole Finding only in its Suppressed condition.
 func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreadable []Exception, coversWholeFinding bool) {
 	for _, reference := range cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy {
 		if kind, name := suppression.ParseReference(reference); kind != suppression.KindSuppression && rules.Find(reference) == nil {
@@ -128,6 +129,7 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
 	rules := s.inAny(namespaces)
 	exceptions, positions := []Exception{}, map[[3]string]int{}
+	// add creates a rule's row on the first call. Later calls only add to its number of Findings.
 	add := func(e Exception, findings int) {
 		key := [3]string{e.Kind, e.Namespace, e.Name}
 		if _, isListed := positions[key]; !isListed {
@@ -167,8 +169,8 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 			add(e, 1)
 		}
 		for _, v := range suppressedExploitsOf(f) {
-			if i, isListed := positions[keyOfReference(v.SuppressedBy, f.Namespace)]; isListed {
-				exceptions[i].Exploited = AddName(exceptions[i].Exploited, v.ID)
+			if row, isListed := positions[keyOfReference(v.SuppressedBy, f.Namespace)]; isListed {
+				exceptions[row].Exploited = AddName(exceptions[row].Exploited, v.ID)
 			}
 		}
 	}
@@ -182,6 +184,7 @@ func (s RuleSet) ListExpired(namespaces []string, start, end, now time.Time) []E
 	isListed := map[*candorv1alpha1.SuppressionSpec]bool{}
 	for _, rule := range s.inAny(namespaces) {
 		created := s.creationTime(&rule)
+		// IsActive checks only the expiration. A rule that had already expired when it was created has never applied.
 		wasInForce := rule.IsActive(start) && rule.IsActive(created) && !created.After(end)
 		if !wasInForce || rule.IsActive(now) || isListed[rule.Spec] {
 			continue

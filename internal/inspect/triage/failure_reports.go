@@ -26,10 +26,12 @@ type ReportLister interface {
 	ListReports(ctx context.Context, t findings.ReportType, namespace string, selector labels.Selector, token string) (*unstructured.UnstructuredList, error)
 }
 
-// NeedsRevisions reports whether CompleteFailures needs the Pods and the reader.ObjectKinds of f's namespace in the Planner's Search.
+// NeedsRevisions reports whether the caller must add the Pods and revisions of f's namespace to the Planner's Search before it calls
+// CompleteFailures. They show which workload a message about a Pod or a revision belongs to. A cluster-scoped resource has neither.
 func NeedsRevisions(f *candorv1alpha1.Finding) bool {
 	t := reportTypeOf(f)
-	return t.ListMessages != nil && !t.IsClusterScoped()
+	hasMessagesPerResource := t.ListMessages != nil
+	return hasMessagesPerResource && !t.IsClusterScoped()
 }
 
 // CompleteFailures adds the scanner's current messages and its remediations to the plan for f. A Finding stores no remediation, and only
@@ -66,7 +68,7 @@ func (p *Planner) CompleteFailures(ctx context.Context, plan *FindingPlan, f *ca
 type checkReports struct {
 	reportType findings.ReportType
 	id         findings.Identity
-	// hasObservedReason is true if the plan already has the Finding's own warning about missing results.
+	// hasObservedReason is true if the Finding has a spec.observedReason. Planner.Plan has already added that sentence as a warning.
 	hasObservedReason bool
 	// cluster has the namespace's revisions and Pods, and only the reports about the Finding's workload.
 	cluster  *inventory
@@ -82,6 +84,7 @@ func newCheckReports(f *candorv1alpha1.Finding, workloads *inventory) *checkRepo
 	cluster.pods = workloads.pods
 	cluster.listedIn = workloads.listedIn
 
+	// A report about a cluster-scoped resource has no namespace, so WithClusterNamespace assigns it to that of the Finding.
 	return &checkReports{
 		reportType: reportTypeOf(f).WithClusterNamespace(f.Namespace), id: findings.IdentityOf(f), cluster: cluster,
 		messages: map[reader.Ref][]findings.Message{}, descriptions: map[string]findings.Description{},
@@ -89,14 +92,17 @@ func newCheckReports(f *candorv1alpha1.Finding, workloads *inventory) *checkRepo
 	}
 }
 
-// read lists all reports in the namespace, because their names do not show their workloads.
+// read returns the view for the Finding. A report's name does not show its workload, so read has to list the reports of all workloads in
+// the namespace, and add drops those about the others.
 func (c *checkReports) read(ctx context.Context, lister ReportLister) (*reader.View, error) {
 	namespace := c.id.Namespace
 	if c.reportType.IsClusterScoped() {
 		namespace = metav1.NamespaceAll
 	}
 	selector := labels.Everything()
-	if scan := c.reportType.Scan; scan != nil { // each scan has its own remediations
+	// A Finding of the Compliance Operator is about a ComplianceScan instead of a workload. Two scans can describe the same check differently,
+	// so only the reports with the label of this scan are read.
+	if scan := c.reportType.Scan; scan != nil {
 		selector = labels.SelectorFromSet(labels.Set{scan.Label: c.id.Name})
 	}
 
@@ -123,7 +129,8 @@ func (c *checkReports) add(ctx context.Context, object *unstructured.Unstructure
 		}
 	}
 
-	reports, _ := c.reportType.Read(object) // the reports show whether they are partial
+	// The second result describes invalid items. It is not needed, because the affected reports are marked as partial.
+	reports, _ := c.reportType.Read(object)
 	reports = slices.DeleteFunc(reports, func(r findings.Report) bool { return !c.isOwn(ctx, r.Subject) })
 	for _, report := range reports {
 		c.cluster.addReport(c.id.Provider, report)
@@ -141,6 +148,7 @@ func (c *checkReports) add(ctx context.Context, object *unstructured.Unstructure
 func (c *checkReports) isOwn(ctx context.Context, subject findings.Subject) bool {
 	r := reader.Reader{Cluster: c.cluster}
 	workload, exists, _ := r.Resolve(ctx, c.id.Namespace, refOf(subject)) // an inventory returns no errors
+	// A report can outlive its Pod. Only the Pod's name then shows its workload.
 	if !exists && subject.Kind == reader.PodKind {
 		workload, _ = r.ResolveDeletedPod(ctx, c.id.Namespace, subject.Name)
 	}
@@ -155,6 +163,8 @@ func refOf(subject findings.Subject) reader.Ref {
 
 // addMessages gives each failure the messages about one resource. A tool repeats them for each revision and Pod, with other paths.
 func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
+	// These exceptions are those of a tool such as Kyverno, not Candor's rules. If a tool exempts the workload from a check, the failures of
+	// its revisions do not count either.
 	reports := c.sortByRelevance(findings.ApplyExceptions(c.id, view.Reports()))
 	var unreported []string
 	for i := range plan.Failures {
@@ -163,6 +173,7 @@ func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
 		isFailure := func(e findings.Entry) bool { return !e.IsError && history.Key(e.ID) == key }
 		first := slices.IndexFunc(reports, func(r findings.Report) bool { return slices.ContainsFunc(r.Entries, isFailure) })
 		if first < 0 {
+			// The Finding lists the failure, but no current report does. The failure stays in the plan with its stored message.
 			unreported = AddName(unreported, failure.ID)
 			failure.IsLastKnown = true
 			continue
@@ -170,8 +181,11 @@ func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
 
 		resource := refOf(reports[first].Subject)
 		failure.setMessages(c.listTexts(resource, key)...)
+		// The output names the resource only if it is not the one that the user edits. That one has the first report, unless only Pods have
+		// reports. A Pod can fail alone, for example because of an injected sidecar.
 		isPodOfWorkload := resource.Kind == reader.PodKind && resource != c.workload()
-		if isPodOfWorkload || resource != refOf(reports[0].Subject) {
+		isOtherThanTemplate := resource != refOf(reports[0].Subject)
+		if isPodOfWorkload || isOtherThanTemplate {
 			failure.Resource = resource.Kind + "/" + resource.Name
 		}
 	}
@@ -209,6 +223,8 @@ func (c *checkReports) listTexts(resource reader.Ref, key string) []string {
 	return texts
 }
 
+// describeUnreported returns the warning about the failures that no current report lists. Without the revisions and Pods, their reports
+// cannot be assigned to the workload. Otherwise, the Finding's own warning is enough, if there is one.
 func (c *checkReports) describeUnreported(ids []string) []string {
 	for _, kind := range []string{"ReplicaSet", "Job", reader.PodKind} {
 		if c.cluster.isUnlisted(c.id.Namespace, kind) {

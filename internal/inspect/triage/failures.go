@@ -23,7 +23,7 @@ const (
 	maxMessageBytes     = 16 << 10
 )
 
-// secretRemediation stands in for the remediation that no scanner has for a secret.
+// secretRemediation is shown for every exposed secret, because scanners report no remediation for secrets.
 const secretRemediation = "Revoke the secret, because everyone who can pull the image can read it. " +
 	"Then rebuild the image without it. For a test key or another publisher's image, create a Suppression instead."
 
@@ -75,6 +75,8 @@ func (p *Planner) listFailures(f *candorv1alpha1.Finding) []Failure {
 	byID.reset(stored)
 
 	failures := []Failure{}
+	// recorded is the severity in the history, which takes precedence. It is findings.Unknown, the zero value, if there is no history. The
+	// entry of a secret has the file's path in its Package field.
 	add := func(entries []findings.Entry, recorded findings.Rank, due metav1.Time) {
 		for _, e := range suppression.ForEntries(p.rules.In(f.Namespace), f, entries, p.now).Remaining {
 			failure := Failure{ID: e.ID, Severity: cmp.Or(recorded, e.Rank).String(), File: e.Package, DueTime: due}

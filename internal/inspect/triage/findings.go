@@ -30,6 +30,7 @@ func RankFindings(findings []candorv1alpha1.Finding, running coverage.Running, n
 		}
 		problems[i] = p
 	}
+	// Findings with the same entries form a group. The size of the group is part of the urgency of each, as in RankProblems.
 	for _, group := range groups {
 		for _, p := range group {
 			p.urgency.Containers = len(group)

@@ -145,8 +145,8 @@ func summarizeImage(uses []imageUse, now time.Time) *Image {
 	image := &Image{Name: uses[0].image.Name, Digest: uses[0].image.Digest, IsLastKnown: true}
 	type counted struct {
 		urgency.Entry
-		// workloads is the number of workloads up to the last one that has the ID.
-		workloads int
+		// lastWorkload is the number of the last workload that has the ID. The numbers start at 1, so zero means that the ID is new.
+		lastWorkload int
 	}
 
 	// Rebuild counts an ID once for each workload, even if several of its containers run the image. The uses of a workload are adjacent.
@@ -158,11 +158,12 @@ func summarizeImage(uses []imageUse, now time.Time) *Image {
 		}
 		for _, d := range use.details {
 			state, known := d.urgencyAt(now), byID[d.ID]
+			// A Record is fixable if any of its packages has a fix, but a rebuild removes the ID only if all have one.
 			state.IsFixable = !d.lacksAnyFix()
-			if known.workloads != workloads {
+			if known.lastWorkload != workloads {
 				image.add(state)
 			}
-			if known.workloads > 0 {
+			if known.lastWorkload > 0 {
 				state = combineStates(state, known.Entry)
 			}
 			byID[d.ID] = counted{state, workloads}
@@ -189,6 +190,7 @@ func (i *Image) addContainer(use imageUse) {
 		i.Containers = append(i.Containers, d)
 		i.urgency.Merge(urgency.Group{Containers: 1, Since: f.Status.FirstSeenTime.Time})
 	}
+	// An image can have several names. Taking the smallest makes the choice independent of the order of the containers.
 	i.Name = min(i.Name, use.image.Name)
 	i.EndOfLifeOS = cmp.Or(i.EndOfLifeOS, use.image.EndOfLifeOS)
 	i.Workloads = AddName(i.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
@@ -200,7 +202,7 @@ func (i *Image) addContainer(use imageUse) {
 	}
 }
 
-// lacksAnyFix reports whether one of the affected packages has no fix.
+// lacksAnyFix reports whether one of the affected packages has no fix. If the packages are unknown, the Record decides.
 func (d *Detail) lacksAnyFix() bool {
 	for i := range d.Entries {
 		if d.Entries[i].Fixed == "" {

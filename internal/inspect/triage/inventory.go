@@ -53,7 +53,7 @@ type inventory struct {
 	reports map[providerNamespace]map[reader.Ref][]findings.Report
 	// images holds the subjects whose reports name each image.
 	images map[imageKey][]key
-	// listedIn has an element for each kind that could not be listed in all namespaces.
+	// listedIn has an element for each kind that could not be listed in all namespaces. It reports whether the kind was listed in one.
 	listedIn map[string]func(namespace string) bool
 	// packageURLs and advisories hold the facts in the reports that entries omit.
 	packageURLs map[installedPackage]string
@@ -95,7 +95,7 @@ func (c *inventory) addReport(provider string, report findings.Report) {
 	}
 }
 
-// read returns what the reports show about an identity. The first call must follow the last change.
+// read returns what the reports show about an identity. It caches the result, so add all Parts before the first call.
 func (c *inventory) read(ctx context.Context, reportType findings.ReportType, id findings.Identity) (*reader.View, error) {
 	if view := c.checkedViews[id]; view != nil {
 		return view, nil
@@ -176,8 +176,8 @@ func (c *inventory) templateImage(id findings.Identity) string {
 	return images[i]
 }
 
-// checkCoverage returns the containers that run or are planned. The first call must follow the last change, and must not be concurrent
-// with others.
+// checkCoverage returns the containers that run or are planned. The first call fills the caches, so it must follow the last Add, and must
+// not be concurrent with other calls.
 func (c *inventory) checkCoverage(
 	ctx context.Context, list []candorv1alpha1.Finding, scanners Scanners, now time.Time,
 ) ([]coverage.Container, error) {
@@ -217,7 +217,8 @@ func (c *inventory) hasReportsOf(provider string) bool {
 	return false
 }
 
-// findSkipped returns the platform's namespaces that no scanner reports on. If there are no others, they are what the user has asked for.
+// findSkipped returns the platform's namespaces, such as kube-system, that no scanner reports on. Coverage omits them. If all Pods are in
+// such namespaces, the user has asked for those, so none is skipped.
 func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding, scanners findings.ReportTypes) sets.Set[string] {
 	skipped, hasOthers := sets.New[string](), false
 	for i := range pods {
@@ -234,7 +235,8 @@ func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding
 			skipped.Insert(resource.namespace)
 		}
 	}
-	for i := range list { // the plugin cannot read the reports of all scanners
+	// The plugin cannot read the reports of all scanners. An open Finding about a scan also shows that a namespace is meant to be scanned.
+	for i := range list {
 		f := &list[i]
 		isAboutAScan := IsUnscanned(f) || HasPackages(f)
 		if isAboutAScan && verify.IsOpen(outcomeOf(f)) {

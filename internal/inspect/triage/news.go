@@ -61,6 +61,8 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 	slices.SortFunc(list, func(a, b candorv1alpha1.Finding) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
+	// ChangeSince excludes the time that it gets, but a change at since itself is news.
+	justBefore := since.Add(-time.Nanosecond)
 	news, index, exploited := []News{}, map[[2]string]int{}, sets.New[string]()
 	var truncated []string
 	for i := range list {
@@ -73,7 +75,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 		}
 		workload := f.Spec.Source.Kind + "/" + f.Spec.Source.Name
 		for _, item := range history.OpenEntries(f.Spec.History) {
-			change, changed := item.ChangeSince(since.Add(-time.Nanosecond), isNews)
+			change, changed := item.ChangeSince(justBefore, isNews)
 			if change == "" || item.Suppressed {
 				continue
 			}
@@ -83,6 +85,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 			}
 			n := &news[index[key]]
 			n.Severity = max(findings.RankOf(string(n.Severity)), item.Rank()).Severity()
+			// At the zero time, no ID is overdue.
 			n.urgency = urgency.Most(n.urgency, urgency.OfItem(f, item, time.Time{}))
 			if changed.Before(n.Time.Time) {
 				n.Time.Time = changed
@@ -90,6 +93,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 			n.Findings = append(n.Findings, ChangedFinding{"", f.Namespace, f.Name, workload, f.Spec.Source.Container, metav1.NewTime(changed), f.Owner()})
 		}
 	}
+	// An exploit is a fact about the ID, so it also counts if only a Finding without this change lists it.
 	for i := range news {
 		news[i].IsExploited = exploited.Has(history.Key(news[i].ID))
 		news[i].urgency.IsExploited = news[i].IsExploited
@@ -127,6 +131,7 @@ func MergeNews(parts [][]News) []News {
 	return merged
 }
 
+// compareNews sorts by urgency and by the type of change. Among equals, the latest change comes first, and then the CVEs of recent years.
 func compareNews(a, b News) int {
 	return cmp.Or(
 		a.urgency.Compare(b.urgency),

@@ -30,7 +30,8 @@ type Ownership struct {
 	Selected string
 }
 
-// HasOwners reports whether Candor has looked for the owner of any of the Findings.
+// HasOwners reports whether Candor has looked for the owner of any of the Findings. Candor writes the severity label together with the
+// owner label, so a Finding that has only the severity label is known to have no owner.
 func HasOwners(list []candorv1alpha1.Finding) bool {
 	return slices.ContainsFunc(list, func(f candorv1alpha1.Finding) bool {
 		return f.Owner() != "" || f.Labels[candorv1alpha1.LabelSeverity] != ""
@@ -64,7 +65,8 @@ func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owne
 	o := Owners{ownership, map[key]Owner{}, s.inventory.labels, s.inventory.listPodValues(ownership.Label)}
 	for i := range list {
 		f := &list[i]
-		if isOpenOrStale := f.Labels[candorv1alpha1.LabelSeverity] != ""; isOpenOrStale { // a closed Finding can have an earlier owner
+		// Only open and stale Findings have the severity label. The others keep their last owner, which can be outdated.
+		if isOpenOrStale := f.Labels[candorv1alpha1.LabelSeverity] != ""; isOpenOrStale {
 			o.recorded[key{f.Namespace, reader.Ref{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name}}] = OwnerOf(f)
 		}
 	}
@@ -92,6 +94,7 @@ func (c *inventory) listPodValues(label string) map[key][]string {
 func (o Owners) Of(namespace, workload string) Owner {
 	kind, name, _ := strings.Cut(workload, "/")
 	resource := key{namespace, reader.Ref{Kind: kind, Name: name}}
+	// The owner in a Finding comes first. Without the name of the label, the owner of any other workload is unknown.
 	if owner := o.recorded[resource]; owner != "" || o.Label == "" {
 		return owner
 	}

@@ -80,6 +80,7 @@ func NewObjectPart(resource *unstructured.Unstructured) Part {
 	return p
 }
 
+// canBeWorkload is false for a revision. reader.ObjectKinds lists the kinds that are revisions if they have an owner.
 func (p *objectPart) canBeWorkload() bool {
 	return p.object.Owner == (reader.Ref{}) || !slices.Contains(reader.ObjectKinds, p.object.Kind)
 }
@@ -129,6 +130,7 @@ func NewPodPart(pod *corev1.Pod) Part {
 		p.pod.Spec.Containers = append(p.pod.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
 		p.containers = append(p.containers, container.Name)
 	}
+	// Both lists share one array.
 	all, initCount := p.pod.Spec.Containers, len(pod.Spec.InitContainers)
 	p.pod.Spec.InitContainers, p.pod.Spec.Containers = all[:initCount:initCount], all[initCount:]
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
@@ -142,6 +144,7 @@ func NewPodPart(pod *corev1.Pod) Part {
 
 func (p *podPart) addTo(s *Search) {
 	self := key{p.pod.Namespace, reader.Ref{Kind: reader.PodKind, Name: p.pod.Name}}
+	// A Pod without a controller is a workload of its own.
 	if reader.ControllerOf(&p.pod) == (reader.Ref{}) {
 		s.inventory.labels[self] = *p.labels
 	}
@@ -186,10 +189,12 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 		// The report is about a Job that scans an image, not about a workload.
 		return p
 	default:
-		// If the report is about one known resource, package reader decides whether it counts, and names the gap for that container.
+		// The report is partly or wholly invalid. If it is about one known resource, package reader names the gap for that container. If it names
+		// no resource, or is of a type that several tools share, the invalid part can be about any workload.
 		p.isUnreadable = len(reports) == 0 || reportType.IsCombined
 		p.invalid = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
 	}
+	// The entries move to the content, so that ShareEntries can share them. addTo puts them back.
 	for _, report := range reports {
 		p.content.Entries, report.Entries = append(p.content.Entries, report.Entries), nil
 		report.Passed = nil // no search needs them
@@ -208,7 +213,8 @@ func (p *reportPart) addTo(s *Search) {
 	}
 	for i, report := range p.reports {
 		report.Entries = p.content.Entries[i]
-		if !report.IsPartial && s.Keep != nil { // to the reader, a partial report without entries is unusable
+		// A partial report keeps all entries, because package reader would treat it as unusable if none were left.
+		if !report.IsPartial && s.Keep != nil {
 			report.Entries = s.Keep(report.Entries)
 		}
 		s.inventory.addReport(p.provider, report)

@@ -25,7 +25,8 @@ const (
 func (p *Planner) addDecisions(r *Record, details []Detail) {
 	all := p.rules.In(r.Finding.Namespace)
 	at := cmp.Or(r.at, p.now)
-	if !r.IsCurrent() && !r.ClosedTime.Before(&r.SuppressionTime) { // a stale Finding can be suppressed later
+	// For a closed ID, the rules at the time of closing count. The exception is an ID that was suppressed only after it became stale.
+	if !r.IsCurrent() && !r.ClosedTime.Before(&r.SuppressionTime) {
 		at = r.ClosedTime.Time
 	}
 
@@ -42,10 +43,12 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 			existing[i] = p.withoutOutdatedSelectors(existing[i], r)
 		}
 		addMatching(details, existing, at)
+		// This finds a rule that had just expired, but was still in effect because the manager was down.
 		addMatching(details, existing, at.Add(-maxDowntime))
 		addPastStatements(details, all, at)
 	}
 
+	// A Finding names the rules that the user cannot read only as they are now, so they can explain only current IDs.
 	unreadable, _ := listUnreadable(all, r.Finding)
 	for i := range details {
 		if d := &details[i]; len(d.Decisions) == 0 && r.IsCurrent() {
@@ -59,7 +62,7 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 // addMatching adds the rules that match at a time to those details of one Finding that have no Decisions yet.
 func addMatching(details []Detail, rules suppression.Rules, at time.Time) {
 	var entries []findings.Entry
-	var owners []*Detail // for each entry
+	var detailOf []*Detail // has the same indexes as entries
 	for i := range details {
 		d := &details[i]
 		if len(d.Decisions) > 0 {
@@ -71,7 +74,7 @@ func addMatching(details []Detail, rules suppression.Rules, at time.Time) {
 		}
 		for _, e := range matchable {
 			entries = append(entries, e)
-			owners = append(owners, d)
+			detailOf = append(detailOf, d)
 		}
 	}
 	if len(entries) == 0 {
@@ -81,8 +84,8 @@ func addMatching(details []Detail, rules suppression.Rules, at time.Time) {
 	f := details[0].Finding
 	for i, matches := range matchEntries(rules, f, f, entries, at) {
 		for _, m := range matches {
-			if decision := newDecision(findings.Entry{}, m); !slices.Contains(owners[i].Decisions, decision) {
-				owners[i].Decisions = append(owners[i].Decisions, decision)
+			if decision := newDecision(findings.Entry{}, m); !slices.Contains(detailOf[i].Decisions, decision) {
+				detailOf[i].Decisions = append(detailOf[i].Decisions, decision)
 			}
 		}
 	}
@@ -115,7 +118,9 @@ func (p *Planner) withoutOutdatedSelectors(rule suppression.Rule, r *Record) sup
 		spec.Packages = nil
 	}
 
-	isNamedAfterFinding := strings.HasPrefix(rule.Name, r.Finding.Name+"-") // as by kubectl candor suppress
+	// `kubectl candor suppress` names a rule after its Finding, which connects the two without the fingerprint. But a rule that is much older
+	// than the Record's suppression cannot have caused it, and was made for an earlier fingerprint.
+	isNamedAfterFinding := strings.HasPrefix(rule.Name, r.Finding.Name+"-")
 	isForEarlierContent := p.rules.creationTime(&rule).Before(r.SuppressionTime.Add(-maxRuleDelay))
 	if isNamedAfterFinding && !isForEarlierContent {
 		spec.Fingerprint = ""

@@ -72,7 +72,8 @@ func IsUnscanned(f *candorv1alpha1.Finding) bool {
 	return f.Spec.Source.Provider == coverage.Provider && verify.IsOpen(outcomeOf(f))
 }
 
-// isSearched reports whether the plugin always reads a type of report. Most users cannot read cluster-scoped reports or a tool's API.
+// isSearched reports whether the plugin always reads a type of report. It omits cluster-scoped reports and those from a tool's API (Fetch),
+// because most users cannot read them.
 func isSearched(t findings.ReportType) bool {
 	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
 }
@@ -139,6 +140,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		plan.Warnings = append(plan.Warnings, "Exploited, but suppressed: "+FormatNames(hidden)+".")
 	}
 	if HasFailures(f) {
+		// An empty list, unlike nil, shows that the plan is about failures, even if the whole Finding is suppressed.
 		plan.Failures = []Failure{}
 	}
 	if p.isSuppressed(f) {
@@ -182,6 +184,7 @@ func lacksFiles(entries []findings.Entry) bool {
 	return hasLibrary && !slices.ContainsFunc(entries, func(e findings.Entry) bool { return e.File != "" })
 }
 
+// isSuppressed reports whether a rule suppresses f as a whole, even if the user cannot read that rule.
 func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 	rules := p.rules.In(f.Namespace)
 	_, isSuppressed := listUnreadable(rules, f)
@@ -225,8 +228,8 @@ func (p *Planner) readReports(ctx context.Context, f *candorv1alpha1.Finding) (v
 	return view, warnings, nil
 }
 
-// selectEntries applies the SignalPolicies and Suppressions to a report about f's container. f's history stands in for the rules that
-// the user cannot read.
+// selectEntries applies the SignalPolicies and Suppressions to a report about f's container. If the user cannot read one of f's rules, it
+// also omits the IDs that f's history marks as suppressed.
 func (p *Planner) selectEntries(f *candorv1alpha1.Finding, report findings.Report) suppression.EntryResult {
 	scanned, entries := p.applyPolicies(f, report)
 	rules := p.rules.In(f.Namespace)
@@ -250,9 +253,11 @@ func (p *Planner) selectEntries(f *candorv1alpha1.Finding, report findings.Repor
 // applyPolicies returns a copy of f that names the report's image, and the report's selected entries.
 func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Report) (*candorv1alpha1.Finding, []findings.Entry) {
 	entries := slices.Clone(report.Entries)
+	// The plugin has no exploit data of its own. With empty Data, the entries get the exploits that the Finding's evidence lists.
 	exploits.Data{}.AnnotateEntries(entries, f.Spec.Evidence)
 	policies := p.policies.For(findings.IdentityOf(f))
 	filter, isSelected := policy.FilterFor(policies, f.Spec.Source.Provider)
+	// If the user cannot read a ClusterSignalPolicy that applies, only the Finding's selection has the whole filter.
 	if stored := policy.ParseSelection(f.Spec.Selection); stored != nil && len(policy.UnreadClusterNames(policies, f)) > 0 {
 		filter, isSelected = *stored, true
 	}
@@ -262,6 +267,7 @@ func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Repor
 	scanned := *f // during a rollout, the Finding can name another image
 	scanned.Spec.Evidence = new(*f.Spec.Evidence)
 	scanned.Spec.Evidence.Artifact = report.Artifact
+	// A score can differ between scans. HoldScores keeps the highest rating so far, so that the plugin selects what the manager does.
 	return &scanned, filter.Select(decide.HoldScores(entries, filter, &f.Spec)).Entries
 }
 

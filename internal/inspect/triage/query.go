@@ -45,7 +45,8 @@ func ParseQuery(text string) Query {
 		if strings.TrimSpace(plain) == "" {
 			continue
 		}
-		asRule := term{ids: []string{findings.NormalizeID(typed), findings.NormalizeID(plain)}} // the ID of a rule can be any text
+		// The ID of a failed check can be any text, even with spaces, so the whole text is also tried as one ID.
+		asRule := term{ids: []string{findings.NormalizeID(typed), findings.NormalizeID(plain)}}
 		q.terms = append(q.terms, asRule)
 		if t := parseTerm(plain); len(t.ids)+len(t.words) > 0 { // an empty term would match everything
 			q.terms = append(q.terms, t)
@@ -116,6 +117,7 @@ func (q Query) HasOnlyIDs() bool {
 	return !q.IsEmpty() && !slices.ContainsFunc(q.terms, func(t term) bool { return len(t.ids) == 0 || len(t.words) > 0 })
 }
 
+// hasOneID reports whether the Query searches for one ID and nothing else. ParseQuery repeats an ID in several terms.
 func (q Query) hasOneID() bool {
 	isOther := func(id string) bool { return id != q.terms[0].ids[0] }
 	return q.HasOnlyIDs() && !slices.ContainsFunc(q.terms, func(t term) bool { return slices.ContainsFunc(t.ids, isOther) })
@@ -136,7 +138,8 @@ func (q Query) WithRenamedIDs(list []candorv1alpha1.Finding) Query {
 	return Query{terms}
 }
 
-// In returns what is left for the entries of a container to match, after its namespace, workload, name and image have matched some words.
+// In returns q without the words that a container's namespace, workload, name or image matches. The entries of that container have to match
+// only the remaining words.
 func (q Query) In(id findings.Identity, image candorv1alpha1.Artifact) Query {
 	if q.IsEmpty() || q.HasOnlyIDs() {
 		return q
@@ -251,6 +254,7 @@ func (q Query) DescribeNoMatch() string {
 	}
 	text := "The search covers IDs, packages, versions, images, workloads and namespaces, but not titles or descriptions. " +
 		"Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
+	// The hint is for a term with several conditions. Its IDs count as one condition, because they are alternatives.
 	if slices.ContainsFunc(q.terms, func(t term) bool { return min(len(t.ids), 1)+len(t.words) > 1 }) {
 		text += " Every word must match. To search for alternatives, separate them with commas."
 	}
@@ -323,6 +327,7 @@ func containsFold(text, part string) bool {
 	return false
 }
 
+// isVulnerability tells a vulnerability from a failed check by its installed version or its CVE ID, because some reports have both.
 func isVulnerability(e findings.Entry) bool {
 	return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
 }

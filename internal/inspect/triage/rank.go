@@ -79,7 +79,8 @@ func GroupProblems(ranked []*Problem, now time.Time) []Problem {
 	return problems
 }
 
-// contentKey returns the grouping key for f. Findings with the same provider and entries share a key.
+// contentKey returns the grouping key for f. Findings with the same provider and entries share a key, even if the installed versions
+// differ. The evidence's digests are hashes of the entries, not of the image. A Finding without one forms a group of its own.
 func contentKey(f *candorv1alpha1.Finding) string {
 	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
 		return f.Namespace + "/" + f.Name
@@ -129,6 +130,7 @@ func (p *Problem) Describe(now time.Time) string {
 		return SummaryOf(p.finding)
 	}
 	parts := describeDeadline(p, now)
+	// EPSS estimates how likely an exploit is, which adds nothing to a known exploit.
 	if p.EPSSPercentile > 0 && len(p.Exploited) == 0 {
 		parts = append(parts, fmt.Sprintf("EPSS percentile %d", p.EPSSPercentile))
 	}
@@ -153,7 +155,7 @@ func describeDeadline(p *Problem, now time.Time) []string {
 		dueFirst := (&History{Finding: p.finding}).DueFirst()
 		i := slices.IndexFunc(p.Exploited, func(id string) bool { return slices.Contains(dueFirst, id) })
 		if i < 0 && len(dueFirst) > 0 {
-			subject = "others "
+			subject = "others " // none of the exploited IDs has the earliest deadline
 		}
 		parts = append(parts, "exploited: "+p.Exploited[max(i, 0)]+formatOmitted(len(p.Exploited)-1+p.finding.Spec.Evidence.CountOmittedExploits()))
 	}
@@ -169,6 +171,7 @@ func describeDeadline(p *Problem, now time.Time) []string {
 func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	const maxBytes = 80
 	evidence := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{})
+	// In a Finding about a missing scan, the ID of the first entry is the Cause.
 	if f.Spec.Source.Provider == coverage.Provider && len(evidence.Top) > 0 {
 		return []string{"not scanned: " + NameCause(coverage.Cause(evidence.Top[0].ID))}
 	}
@@ -178,6 +181,7 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {
 		counts, fixable = describeOpenIDs(h)
 	}
+	// Failed checks are counted from the history too. The quoted message must then be that of a check with the highest of those severities.
 	top := evidence.Top
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && len(top) > 0 && reportTypeOf(f).Class == findings.ClassCheck {
 		if open, _ := describeOpenIDs(h); open != "" {
@@ -216,7 +220,8 @@ func listMostSevere(f *candorv1alpha1.Finding) []candorv1alpha1.Entry {
 	return entries
 }
 
-// WithoutMessages returns a copy of p whose description quotes no stored message. p's Finding must have evidence.
+// WithoutMessages returns a copy of p whose description quotes no stored message. Use it next to the scanner's current messages, which the
+// stored ones can contradict. p's Finding must have evidence.
 func (p *Problem) WithoutMessages() *Problem {
 	result := *p
 	result.finding = p.finding.DeepCopy()
@@ -234,6 +239,7 @@ func describeOpenIDs(h *candorv1alpha1.History) (severities, fixes string) {
 		if group.Suppressed {
 			continue
 		}
+		// A group stores its IDs in one string, separated by spaces.
 		rank, n := findings.RankOf(string(group.Severity)), strings.Count(group.IDs, " ")+1
 		highest = max(highest, rank)
 		counts[rank] += n
@@ -250,6 +256,7 @@ func describeOpenIDs(h *candorv1alpha1.History) (severities, fixes string) {
 		}
 	}
 	fixes = describeFixable(fixable)
+	// If only some IDs of several severities have a fix, the total does not show whether the most severe ones do.
 	if isAmbiguous := len(parts) > 1 && fixable > 0 && fixable < total; isAmbiguous {
 		fixes += fmt.Sprintf(" (%d %s)", withFix[highest], strings.ToLower(highest.String()))
 	}

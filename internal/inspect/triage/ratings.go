@@ -12,7 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// lacksSeverity reports whether an entry's severity depends on a policy or on earlier scores.
+// lacksSeverity reports whether the scanner gave an entry no severity. The manager then takes one from a policy, or from the highest score
+// so far (IsScored). A check that could not be evaluated (IsError) gets none.
 func lacksSeverity(e findings.Entry) bool {
 	if e.IsError {
 		return false

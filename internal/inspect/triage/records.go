@@ -67,6 +67,7 @@ func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPoli
 
 // ListGovernedRecords is like ListRecordsAt with the policies of a whole cluster.
 func ListGovernedRecords(f *candorv1alpha1.Finding, policies policy.Set, at time.Time) []*Record {
+	// A Finding that records its deadlines needs no policies.
 	if len(f.Status.Deadlines) > 0 {
 		return ListRecordsAt(f, nil, at)
 	}
@@ -118,11 +119,13 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 			dates.Outcome = outcome
 			dates.ClosedTime = cmp.Or(closedTime(f), dates.FirstSeenTime)
 		}
+		// Only the IDs that the Finding had last are last known, and only from the time when they became stale.
 		isLastKnown := isLatest && isStale(f) && dates.Outcome == candorv1alpha1.OutcomeStale && !isLater(dates.ClosedTime)
 		UseUTC(&dates)
 		if !at.IsZero() {
 			dates = rewind(dates, at)
 		}
+		// Unchanged dates are shared with the Finding instead of copied.
 		if dates != *stored {
 			stored = new(dates)
 		}
@@ -153,18 +156,21 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		add(history.SplitIDs(h.Open[i].IDs), &h.Open[i].EntryDates, true)
 	}
 	for i := range h.Closed {
+		// The history lists the most recently closed group first.
 		wasClosedLast := len(h.Open) == 0 && h.Closed[i].ClosedTime.Equal(&h.Closed[0].ClosedTime)
 		add(history.SplitIDs(h.Closed[i].IDs), &h.Closed[i].EntryDates, wasClosedLast)
 	}
 	return records
 }
 
-// isStale reports whether a Finding's problems are neither confirmed nor known to be gone. A signal ends by becoming stale.
+// isStale reports whether a Finding's problems are neither confirmed nor known to be gone. That excludes two Findings with the outcome
+// Stale: one that was resolved and has only lost the proof, and a signal from the webhook, for which Stale is the normal end.
 func isStale(f *candorv1alpha1.Finding) bool {
 	return outcomeOf(f) == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved && f.Spec.Source.Provider != findings.ProviderWebhook
 }
 
-// closedTime returns the time since which a Finding has not been open. A Suppression moves the last change of a stale Finding.
+// closedTime returns the time since which a Finding has not been open. It prefers the Verified condition, because status.lastChangeTime
+// also changes when a stale Finding is suppressed.
 func closedTime(f *candorv1alpha1.Finding) metav1.Time {
 	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
 	if verified != nil && verified.Status == metav1.ConditionFalse {
@@ -173,8 +179,8 @@ func closedTime(f *candorv1alpha1.Finding) metav1.Time {
 	return f.Status.LastChangeTime
 }
 
-// UseUTC converts the times from which deadlines are computed. In the user's time zone, a day can have 23 or 25 hours. Records need no
-// copies of dates that were converted before.
+// UseUTC converts the times from which deadlines are computed to UTC, because a day can have 23 or 25 hours in the user's time zone. If a
+// caller converts a Finding's dates in advance, its Records share them instead of copying them.
 func UseUTC(d *candorv1alpha1.EntryDates) {
 	for _, t := range []*metav1.Time{&d.FirstSeenTime, &d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime} {
 		t.Time = t.UTC()
@@ -193,7 +199,8 @@ func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates
 	if !d.SuppressionTime.After(at) {
 		return d
 	}
-	if !d.Suppressed { // the end of the suppression has moved the deadline by its duration
+	// A suppression has ended since. Its end has moved the start of the deadline by its duration, which gives the time when it began.
+	if !d.Suppressed {
 		start := d.SuppressionTime.Add(-history.Item{EntryDates: d}.DeadlineStart().Sub(d.FirstSeenTime.Time))
 		d.DeadlineStartTime, d.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}
 		if !start.After(at) {
@@ -208,6 +215,7 @@ func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates
 // findExploit returns nil unless an ID was known to be exploited at a time. The zero time means now. e can be nil.
 func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryDates, at time.Time) *candorv1alpha1.ExploitedVulnerability {
 	var exploit *candorv1alpha1.ExploitedVulnerability
+	// A closed ID records its exploit in the history. For an open ID, only the evidence does.
 	if d.Exploited {
 		exploit = &candorv1alpha1.ExploitedVulnerability{ID: id, DateAdded: d.ExploitedDate}
 	} else if e != nil {
@@ -224,7 +232,7 @@ func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryD
 	return exploit
 }
 
-// setDeadline applies the deadlines of a time, or those at which the IDs were closed.
+// setDeadline sets Deadline and period. It uses the deadlines that were in force when the IDs were closed, or else at the given time.
 func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Time) {
 	// The period is computed as if the IDs were not suppressed, because they can have been overdue before their suppression.
 	f, item := r.Finding, history.Item{EntryDates: *r.EntryDates}
@@ -241,7 +249,8 @@ func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Tim
 		f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{*r.Exploit}}
 	}
 	period := deadline.PeriodForItem(policies, f, item)
-	// The stored time of an ID that was closed later can reflect later changes, so it is only the second choice.
+	// The history stores the DueTime that an ID had when it was closed. If the Record describes an earlier time, that value can reflect later
+	// changes, so the deadlines that the Finding records take precedence.
 	canRecompute := r.IsCurrent() && isRecorded
 	if !r.DueTime.IsZero() && !canRecompute {
 		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: r.DueTime.UTC()}
@@ -347,6 +356,7 @@ func (r *Record) IsOverdueAt(t time.Time) bool {
 
 // IsNewDuring reports whether unsuppressed IDs appeared from start to end. IDs that a wider policy brought in are not new.
 func (r *Record) IsNewDuring(start, end time.Time) bool {
+	// The history records no Change for those IDs, nor for IDs that were known from another Finding.
 	return r.Change != "" && !r.isSuppressedAt(end) && isWithin(r.FirstSeenTime.Time, start, end)
 }
 

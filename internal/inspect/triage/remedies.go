@@ -18,7 +18,8 @@ type Remedies struct {
 	index    nextstep.Index
 	findings sets.Set[*candorv1alpha1.Finding]
 	updates  sets.Set[*candorv1alpha1.ImageUpdate]
-	// later holds the ImageUpdates whose own step leaves a vulnerability that a release beyond the scope removes.
+	// later holds the ImageUpdates whose step leaves a vulnerability that a later release removes. That release is outside the range of
+	// versions that the policy allows Candor to propose.
 	later sets.Set[*candorv1alpha1.ImageUpdate]
 	// searching holds the Findings for whose images Candor has no result yet.
 	searching sets.Set[*candorv1alpha1.Finding]

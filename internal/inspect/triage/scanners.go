@@ -16,9 +16,10 @@ import (
 // Scanners says which vulnerability scanners the policies select. The zero value has none.
 type Scanners struct {
 	policies policy.Set
-	// recorded holds spec.selection of a current Finding, which stands in for the policies that the user cannot read.
+	// recorded holds spec.selection of an open or stale Finding. It shows the filter even if the user cannot read the policies.
 	recorded map[providerNamespace]string
-	used     []string
+	// used holds the sorted names of the scanners that are selected in any namespace.
+	used []string
 	// hasFetchFailed is true if the user has configured a scanner's API, but it was not read.
 	hasFetchFailed bool
 }

@@ -65,7 +65,7 @@ type Search struct {
 	UnknownCoverage string
 	// PartialCoverage is the reason why the pods of some namespaces are missing. The other namespaces are complete.
 	PartialCoverage string
-	// Scanners decides which reports are missed if they are absent.
+	// Scanners holds the scanners that are in use. Only their missing reports cause warnings.
 	Scanners Scanners
 
 	inventory *inventory
@@ -107,10 +107,10 @@ type run struct {
 	gaps map[findings.Identity]string
 	// inconclusive names the Findings that may hide a match.
 	inconclusive []string
-	// vendorAdvisories holds containerReports.vendorAdvisory for each container that has one, and no match.
+	// vendorAdvisories has an example ID for each container that has no match, but has advisories such as RHSA in place of CVE IDs.
 	vendorAdvisories []string
 	searched         int
-	// departed caches the searched IDs that other workloads had until they left each image.
+	// departed caches, for each image, the searched IDs that other workloads had until they stopped running that image.
 	departed map[imageKey][]history.Item
 }
 
@@ -129,7 +129,8 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 			r.add(t.id, image.name, withRecordedRanks(found, s.index.byIdentity[t.id]), false)
 		}
 		if len(r.occurrences) == before {
-			// The reports have no match, but that rules the vulnerability out only if none of these doubts applies.
+			// The reports have no match, but that proves nothing if the ID has recently vanished without a fix, if another workload had it with the
+			// same image and this report is older, or if the reports name a vendor's advisories instead of CVEs.
 			r.checkDropped(t, s.index.dropped[t.id])
 			r.checkRescans(t, s.index.previousImages)
 			if t.vendorAdvisory != "" {
@@ -152,7 +153,8 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
 }
 
-// searchFinding searches the entries and the history that f stores. isWithdrawn is true if f is in searchIndex.withdrawn.
+// searchFinding searches the entries and the history that f stores. isWithdrawn is true if f is stale because all of its IDs have left
+// complete reports without a fix. Those reports were searched, so f needs no warning. areReportsRead is false for an unread provider.
 func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRead bool) {
 	id, evidence := findings.IdentityOf(f), f.Spec.Evidence
 	q, entries := s.query.In(id, evidence.Artifact), findings.StoredEntries(evidence.Top)
@@ -161,6 +163,7 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRe
 	isTruncated := int(evidence.Total) > len(entries)
 
 	found := q.filter(entries)
+	// addID adds a matching ID that the evidence's entries omit. Such a match has no package.
 	addID := func(e findings.Entry) {
 		isListed := slices.ContainsFunc(entries, func(listed findings.Entry) bool { return listed.ID == e.ID })
 		// As in Query.filter, only its whole ID finds a failed check.
@@ -263,6 +266,8 @@ func removeConfirmed(all []Occurrence) []Occurrence {
 	return slices.DeleteFunc(all, func(o Occurrence) bool { return o.IsLastKnown && confirmed.Has(keyOf(o)) })
 }
 
+// removeCopies removes the occurrences without a package that repeat one with a package. A report that several tools share names no
+// container, and its IDs can have the form POLICY/RULE.
 func removeCopies(all []Occurrence) []Occurrence {
 	detailed := sets.New[[4]string]()
 	for _, o := range all {

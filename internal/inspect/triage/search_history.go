@@ -39,11 +39,12 @@ type location struct{ namespace, workload, container string }
 // AddHistory sets FirstSeenTime and IsSuppressed in the occurrences that Search.Run returned. It returns the other containers in which the
 // vulnerability was fixed, and the reasons why either may be missing.
 func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
+	// recorded has a map of the open IDs for each container that has an occurrence, and nil for all other containers.
 	fixed, recorded := []FixedOccurrence{}, map[location]map[string]history.Item{}
 	for _, o := range occurrences {
 		recorded[location{o.Namespace, o.Workload, o.Container}] = map[string]history.Item{}
 	}
-	var unlisted []candorv1alpha1.Finding
+	var withoutID []candorv1alpha1.Finding
 	for i := range list {
 		f := &list[i]
 		if outcomeOf(f) == candorv1alpha1.OutcomeReplaced { // the history continues in another Finding
@@ -72,7 +73,7 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 			})
 		} else if CanHaveCVEs(f) && !isClosed {
 			// The history does not have the ID, which proves nothing if that history is missing or truncated.
-			unlisted = append(unlisted, *f)
+			withoutID = append(withoutID, *f)
 		}
 	}
 	for i, o := range occurrences {
@@ -85,7 +86,7 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 	slices.SortFunc(fixed, func(a, b FixedOccurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Finding, b.Finding))
 	})
-	return fixed, DescribeHistoryGaps(unlisted...)
+	return fixed, DescribeHistoryGaps(withoutID...)
 }
 
 // findItem returns the item with the searched ID. If the ID was closed several times, it returns the latest.
@@ -97,8 +98,8 @@ func (q Query) findItem(items []history.Item) (history.Item, bool) {
 	return slices.MaxFunc(items, func(a, b history.Item) int { return a.ClosedTime.Compare(b.ClosedTime.Time) }), true
 }
 
-// indexDroppedIDs returns the IDs that the reports for each open Finding have recently lost without a fix. Notifications hold them for as
-// long. A stale Finding is searched as a whole instead.
+// indexDroppedIDs returns the IDs that the reports for each open Finding have lost without a fix within history.ReturnWindow, in which they
+// may still return. A stale Finding is searched as a whole instead.
 func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.Identity][]string {
 	dropped := map[findings.Identity][]string{}
 	for i := range list {

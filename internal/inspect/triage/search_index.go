@@ -29,7 +29,8 @@ type searchIndex struct {
 	byIdentity map[findings.Identity]*candorv1alpha1.Finding
 	// findings holds the Findings that may have entries which the reports lack.
 	findings []*candorv1alpha1.Finding
-	// withdrawn holds those of the Findings whose IDs have all left complete reports without a fix. They hide no other match.
+	// withdrawn holds the stale Findings whose IDs have all left complete reports without a fix, as when an advisory is withdrawn. The reports
+	// are complete, so these Findings cause no warning that a match may be missing.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
 	// dropped holds the IDs that have recently left each container's reports without a fix.
 	dropped map[findings.Identity][]string
@@ -102,6 +103,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	if p.idle, err = s.inventory.listIdle(ctx, running); err != nil {
 		return err
 	}
+	// expected holds the containers that should have a report, outside the platform's namespaces that no scanner reports on.
 	expected := running.Union(p.idle)
 	maps.DeleteFunc(expected, func(id findings.Identity, _ sets.Empty) bool { return s.inventory.skipped.Has(id.Namespace) })
 	for _, reportType := range s.inventory.types {
@@ -122,7 +124,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 			p.byIdentity[findings.IdentityOf(f)] = f
 		}
 
-		// A Finding with a reason can have entries that the reports lack, such as those of an old image that a Pod still runs.
+		// A Finding with a spec.observedReason can have entries that the reports lack, such as those of an old image that a Pod still runs.
 		isCovered := p.covered.Has(findings.IdentityOf(f))
 		isInReports := isCovered && f.Spec.ObservedReason == ""
 		if hasEntries && !isInReports {
@@ -158,6 +160,7 @@ func (s *preparation) resolveRunning(ctx context.Context) (sets.Set[findings.Ide
 	return running, nil
 }
 
+// addReports adds an element to reported for each identity that has or should have a report of one type, and marks the covered ones.
 func (s *preparation) addReports(
 	ctx context.Context, reportType findings.ReportType, expected sets.Set[findings.Identity], list []candorv1alpha1.Finding,
 ) error {

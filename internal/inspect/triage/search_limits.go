@@ -16,15 +16,17 @@ import (
 
 // A search can miss a vulnerability in a container that is scanned: if only its Finding was read, or if the report uses another ID.
 
-// unreadWorkload is a workload of which a search knows only what the filter has let into its Findings. An unknown filter is nil.
+// unreadWorkload is a workload whose scanner's reports were not read. A search knows only its Findings, which have the entries that the
+// filter selects. An unknown filter is nil.
 type unreadWorkload struct {
 	namespace, workload, provider string
 	filter                        *policy.Filter
-	// remedy is the result of fetchRemedy.
+	// remedy is the sentence that says how to let the plugin read the reports. It is the same for all workloads, and can be empty.
 	remedy string
 }
 
-// addUnread sets searchIndex.unread. It must follow the choice of the Findings, which name the workloads if the user cannot list them.
+// addUnread sets searchIndex.unread. Call it after searchIndex.findings is set, because only the Findings name the workloads if the user
+// cannot list them.
 func (s *preparation) addUnread(expected sets.Set[findings.Identity]) {
 	ids := expected.UnsortedList()
 	for _, f := range s.findings {
@@ -39,7 +41,7 @@ func (s *preparation) addUnread(expected sets.Set[findings.Identity]) {
 	}
 }
 
-// describeUnread says what the Findings cover that were searched in place of reports.
+// describeUnread returns a warning if Findings were searched in place of reports. It names the entries that those Findings include.
 func (s *run) describeUnread(unread []unreadWorkload, includes func(namespace, workload string) bool) []string {
 	var providers, selections []string
 	for _, u := range unread {

@@ -14,7 +14,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// The scanner rescans each workload on its own schedule. What it has found in an image since is true for all containers that run the image.
+// The scanner rescans each workload on its own schedule, so two reports about one image can differ in age. A vulnerability that the newer
+// scan has found is in all containers that run the image. This file keeps a search from missing it.
 
 // addLaterScans adds the newest report about each of t's images, if that is about another container. It contributes only further IDs.
 func (s *preparation) addLaterScans(t *containerReports, reportType findings.ReportType) {
@@ -61,7 +62,8 @@ func indexPreviousImages(list []candorv1alpha1.Finding) map[imageKey][]*candorv1
 	return previousImages
 }
 
-// checkRescans records a gap if a searched ID has left another workload together with an image that t still runs.
+// checkRescans records a gap if another workload had a searched ID while it ran one of t's images, and t's report is too old to show that
+// ID. The other workload has since left the image, so no newer report exists.
 func (s *run) checkRescans(t *containerReports, previousImages map[imageKey][]*candorv1alpha1.Finding) {
 	for _, report := range t.reports {
 		image := imageKey{t.id.Provider, report.Artifact.Digest}

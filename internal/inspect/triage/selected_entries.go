@@ -25,6 +25,7 @@ func (p *Planner) findIgnored(f *candorv1alpha1.Finding, image candorv1alpha1.Ar
 		return nil
 	}
 
+	// The history's state for an ID is true for all of its packages, unless they differ in severity or some can be suppressed.
 	var doubtful []findings.Entry
 	for _, entries := range byID {
 		hasSeveralRanks := slices.ContainsFunc(entries, func(e findings.Entry) bool { return e.Rank != entries[0].Rank })

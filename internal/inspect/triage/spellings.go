@@ -81,6 +81,7 @@ func listSpellings(term string) []string {
 		return []string{term, "docker.io/" + name, "docker.io/library/" + name}
 	}
 	parts := strings.Split(term, "/")
+	// The term can be KIND/NAME or NAMESPACE/KIND/NAME, with a short kind as in deploy/web.
 	if i := len(parts) - 2; i >= 0 && ParseKind(parts[i]) != "" {
 		parts[i] = strings.ToLower(ParseKind(parts[i]))
 		return []string{term, strings.Join(parts, "/")}

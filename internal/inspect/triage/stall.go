@@ -48,6 +48,7 @@ func (s *Search) findStall(ctx context.Context, in BasisInput, containers []cove
 		return []string{ManagerStopped}, nil
 	}
 	for _, p := range in.Policies.All() {
+		// A running manager gives each policy its conditions soon after its creation.
 		if created := p.CreationTimestamp; len(p.Status.Conditions) == 0 && !created.IsZero() && in.Now.Sub(created.Time) > settleTime {
 			return []string{fmt.Sprintf("Candor has not processed %s.", policy.Describe(&p)) + advice}, nil
 		}
@@ -68,6 +69,7 @@ func (s *Search) findStall(ctx context.Context, in BasisInput, containers []cove
 // findUnrecordedID returns a selected ID that f's report has and its history lacks, or an empty string.
 func (s *Search) findUnrecordedID(ctx context.Context, f *candorv1alpha1.Finding, now time.Time) (string, error) {
 	h, filter := f.Spec.History, policy.ParseSelection(f.Spec.Selection)
+	// A missing ID is a sign only if the history is complete, and if the filter that should have selected the ID is known.
 	if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || h == nil || h.Omitted > 0 || filter == nil {
 		return "", nil
 	}
@@ -122,7 +124,8 @@ func (s *Search) findMissingFinding(ctx context.Context, in BasisInput, containe
 	return nil, nil
 }
 
-// chooseFilter returns the filter for an identity's reports. recorded is the selection of another Finding in its namespace, or empty.
+// chooseFilter returns the filter for an identity's reports. If the user cannot read the policies, it uses recorded, which is the selection
+// of another Finding in the namespace, or empty.
 func (in BasisInput) chooseFilter(id findings.Identity, recorded string) (filter policy.Filter, isSelected bool) {
 	filter, isSelected = policy.FilterFor(in.Policies.For(id), id.Provider)
 	if isSelected || !in.LacksPolicies {

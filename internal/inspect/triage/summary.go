@@ -223,6 +223,8 @@ func Summarize(records []*Record, w Window) Summary {
 
 // addToDays counts a Record on the days on which it was open.
 func addToDays(days []Day, r *Record) {
+	// The days are sorted, so the Record is open on one range of them. Absences are the times within that range during which the IDs were
+	// suppressed, or their workload did not exist.
 	days = days[sort.Search(len(days), func(i int) bool { return r.hasAppearedBy(days[i].Time) }):]
 	days = days[:sort.Search(len(days), func(i int) bool { return !r.IsOpenAt(days[i].Time) })]
 	absences := history.Absences(r.EntryDates)
@@ -272,6 +274,7 @@ func (t *fixTimer) add(r *Record, w Window) {
 }
 
 func (t *fixTimer) result() FixTime {
+	// The median is the mean of the two middle durations, so each adds half of its value. seen counts the IDs with shorter durations.
 	result, seen := t.FixTime, 0
 	for _, duration := range slices.Sorted(maps.Keys(t.durations)) {
 		for _, middle := range []int{(t.Fixed - 1) / 2, t.Fixed / 2} { // equal if the number is odd

@@ -79,12 +79,15 @@ func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 // changesOf returns the time of each change to an item. The time is zero for a change that has not happened.
 func changesOf(item history.Item) map[candorv1alpha1.Change]metav1.Time {
 	changes := map[candorv1alpha1.Change]metav1.Time{candorv1alpha1.ChangeFixAvailable: item.FixAvailableTime}
+	// An ID that returns long after its fix gets a new FirstSeenTime. That moment is shown only as its return.
 	if item.Change != candorv1alpha1.ChangeReturned || item.FirstSeenTime.Before(&item.ChangeTime) {
 		changes[changeDetected] = item.FirstSeenTime
 	}
+	// The change New would repeat the detection.
 	if item.Change != candorv1alpha1.ChangeNew {
 		changes[item.Change] = item.ChangeTime
 	}
+	// SuppressionTime is the time when Suppressed last changed, in either direction.
 	if item.Suppressed {
 		changes[changeSuppressed] = item.SuppressionTime
 	} else {

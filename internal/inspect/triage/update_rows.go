@@ -97,13 +97,15 @@ func NewUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow 
 	row.Version, row.Removed, row.Added, row.Remaining = proposal.Version(), proposal.Removed, proposal.Added, proposal.Remaining
 	row.UpdateType = imageupdate.TypeOf(u, proposal)
 	row.IsNew = imageupdate.IsProposedEarly(proposal)
+	// The tag was pushed again, so only the digest tells the versions apart.
 	if row.Version == row.CurrentVersion {
 		row.Version += "@" + proposal.Digest
 	}
 	return row
 }
 
-// chartOf returns nil if the row stands for an image. Without a version for the whole release, each of its images has a step of its own.
+// chartOf returns the chart that a row is about, or nil if the row is about an image. Advice, such as to rebuild, is about one image. So if
+// there is advice and no version for the whole Helm release, each of the release's images has a row of its own.
 func chartOf(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *candorv1alpha1.ChartUpdate {
 	switch {
 	case step.Candidate != nil:
@@ -160,7 +162,8 @@ func listUpdates(
 	return rows
 }
 
-// sortManagingFirst lets the ImageUpdate that manages a release's pull request represent the release.
+// sortManagingFirst puts the ImageUpdates with an open pull request first. The first ImageUpdate of a Helm release provides the step of its
+// row, and only one of them manages the release's pull request.
 func sortManagingFirst(updates []candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
 	sorted := make([]*candorv1alpha1.ImageUpdate, len(updates))
 	for i := range updates {
@@ -235,7 +238,8 @@ func CompareUpdates(a, b *UpdateRow) int {
 	return cmp.Or(byTask, a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
 }
 
-// assignTasks also lists the Findings that have no row, because each container of an image adds to the urgency of its rebuild.
+// assignTasks gives each row the most urgent Task of its Findings. It computes the Tasks from all selected Findings, even those without a
+// row, because each container of an image adds to the urgency of its rebuild.
 func assignTasks(rows []*UpdateRow, index nextstep.Index, selected []*candorv1alpha1.Finding, now time.Time) {
 	var list nextstep.List
 	byFinding := map[*candorv1alpha1.Finding]map[nextstep.Kind]*nextstep.Task{}

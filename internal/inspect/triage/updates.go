@@ -53,7 +53,7 @@ func NewUpdate(indexed *nextstep.Update) *Update {
 
 	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 	concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-	// If a rule forbids the merge, Message already has the advice.
+	// This rule is one of package judgment, not a Suppression. If it forbids the merge, Message already has the advice.
 	isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid
 	if condition != nil && concernsGit && step.State != nextstep.Ready && !isForbidden {
 		update.PullRequestMessage = condition.Message
@@ -63,6 +63,7 @@ func NewUpdate(indexed *nextstep.Update) *Update {
 
 // describeSearch returns the start of Update.Message.
 func describeSearch(u *candorv1alpha1.ImageUpdate, step nextstep.Step) string {
+	// If another tool's pull request is the fix, the message describes that pull request's version as the offer.
 	linked := imageupdate.WithLinkedOffer(u)
 	ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
 

@@ -41,6 +41,7 @@ func ListCompletedUpdates(selected []*candorv1alpha1.Finding, now time.Time) []*
 	ids := map[string]sets.Set[string]{}
 
 	for _, f := range selected {
+		// The history of a replaced Finding continues in its successor, which has the same fixes.
 		if !HasPackages(f) || f.Spec.History == nil || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
 			continue
 		}

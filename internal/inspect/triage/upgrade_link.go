@@ -27,6 +27,7 @@ func SelectUpgraded(details []*Detail, name string) []*Detail {
 		}
 	}
 	plan := upgrade.Compute(entries.UnsortedList())
+	// A link can also name an exploited package that has no fix. Its name ends with "to no fix".
 	for _, group := range plan.Unfixed {
 		plan.Steps = append(plan.Steps, upgrade.PackageUpgrade{Group: group})
 	}

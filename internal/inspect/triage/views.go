@@ -12,7 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
-// ReadViews returns what the reports of a type show about each existing container that has a usable one.
+// ReadViews returns the view of each existing container that has a usable report of a type. `kubectl candor preview` computes Findings from
+// them.
 func (s *Search) ReadViews(ctx context.Context, reportType findings.ReportType) (map[findings.Identity]*reader.View, error) {
 	ids, err := (&preparation{inventory: s.inventory}).listReportedIdentities(ctx, reportType)
 	if err != nil {

@@ -28,7 +28,8 @@ type Vulnerability struct {
 
 	// urgency is that of the container in which the ID is most urgent.
 	urgency urgency.Entry
-	// last is the number of the last container that was counted, and lastFixable that of the last one with a fix.
+	// ListVulnerabilities numbers the containers from 1. last is the number of the last one that was counted, and lastFixable that of the last
+	// one with a fix. They keep a container with Findings from several providers from counting twice.
 	last, lastFixable int
 }
 

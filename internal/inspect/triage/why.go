@@ -32,7 +32,8 @@ const (
 	maxTextBytes = 300
 )
 
-// History holds a Finding and the resources that explain its state. Resources that the user cannot read are omitted.
+// History holds a Finding and the resources that explain its state in `kubectl candor why`. It is not the Finding's spec.history. Resources
+// that the user cannot read are omitted.
 type History struct {
 	Finding         *candorv1alpha1.Finding
 	Policies        []candorv1alpha1.SignalPolicy
@@ -85,6 +86,8 @@ func (h *History) seenStep(now time.Time) WhyRow {
 	return WhyRow{"Seen", FormatAge(status.FirstSeenTime.Time, now), reason}
 }
 
+// replacedStep names the Finding that continues the history. WorkloadsOf returns a Finding's own workload first, followed by those of the
+// Findings that it replaces.
 func (h *History) replacedStep() WhyRow {
 	old := h.Finding.Spec.Source
 	for i := range h.Others {
@@ -159,6 +162,7 @@ func (h *History) notifiedSteps(now time.Time) []WhyRow {
 
 func (h *History) explainedStep() WhyRow {
 	explained := h.findCondition(candorv1alpha1.ConditionExplained)
+	// Candor sets the condition only if an LLM is configured.
 	if explained == nil {
 		return WhyRow{"Explained", no, "No LLM is configured. Set spec.model in the OperatingPolicy."}
 	}
