@@ -49,6 +49,7 @@ func (o Outlook) Accepted(r Replacement, entries []findings.Entry) sets.Set[stri
 func (o Outlook) predictFindings(r Replacement) []*candorv1alpha1.Finding {
 	containers := r.Containers
 	if len(containers) == 0 {
+		// One Finding without a workload stands for the unknown containers, so that rules for the image still select it.
 		containers = []candorv1alpha1.AffectedContainer{{}}
 	}
 	predicted := make([]*candorv1alpha1.Finding, len(containers))
@@ -67,6 +68,7 @@ func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replac
 	var facts []string
 	for _, v := range listAdditions(c) {
 		entry := o.Exploits.Annotated([]findings.Entry{{ID: v.ID}}, nil)[0]
+		// v.Exploited is from the time of the scan, so this exploit has become known since.
 		if entry.Exploit != nil && !v.Exploited {
 			facts = append(facts, v.ID)
 		}
@@ -82,6 +84,7 @@ func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replac
 	return Hash(facts...)
 }
 
+// canChangeVerdict reports whether a rule may suppress one of c's additions. A rule for whole Findings accepts no single vulnerability.
 func (o Outlook) canChangeVerdict(rule *suppression.Rule, c candorv1alpha1.Candidate, replacements []Replacement) bool {
 	if !DependsOnSuppressions(c) || !rule.IsActive(o.Now) || rule.SelectsWholeFindings() {
 		return false
@@ -111,7 +114,8 @@ func DependsOnSuppressions(c candorv1alpha1.Candidate) bool {
 	return HasAdditions(c) && !isBetterAnyway
 }
 
-// listAdditions returns nothing for a candidate that removes nothing, unless a new exploit would make it harmful.
+// listAdditions returns the added vulnerabilities that can still change c's verdict. A candidate that removes nothing is rejected whatever
+// it adds. The exception is one with AddsOnlyUnselected, which counts as harmless until one of its additions is exploited.
 func listAdditions(c candorv1alpha1.Candidate) []candorv1alpha1.Vulnerability {
 	removesNothing := c.Removed == nil || c.Removed.Total == 0
 

@@ -34,7 +34,7 @@ type Owner struct {
 	Subscription *Subscription
 }
 
-// newAdvice takes a short text whose first sentence is the step. No output divides the text.
+// newAdvice takes a short text whose first sentence is the action for the user. Outputs show the text as a whole.
 func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any) *candorv1alpha1.Advice {
 	return &candorv1alpha1.Advice{Action: action, Message: findings.Clean(fmt.Sprintf(format, values...), maxAdvice)}
 }
@@ -60,7 +60,8 @@ func HasDeployer(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Origin != nil && u.Status.Origin.Kind != ""
 }
 
-// MayBeStandIn reports whether u's only workload is a CronJob, as in the manual's recipe for an injected image.
+// MayBeStandIn reports whether u's only workload is a CronJob. The manual recommends one as a stand-in for injected containers,
+// so that the scanner reports their image.
 func MayBeStandIn(u *candorv1alpha1.ImageUpdate) bool {
 	return len(u.Spec.Containers) == 1 && u.Spec.Containers[0].Kind == "CronJob"
 }
@@ -78,14 +79,16 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 
 // AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
+	// The offer avoids a tag that needs new CRDs, so the best version is chosen again, without the pinned and the declined versions.
 	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithMergeable(u).Status.Candidates})
 	switch proposal := u.Status.Offer(); {
 	case IsRolledBack(best):
-		// Choose prefers any other gain, so no version is left to advise.
+		// Choose returns a version that was rolled back only if there is no other gain, so no version is left to advise.
 		return nil
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))
 	case best != nil && NeedsNewCRDs(u, best.Tag):
+		// The offer does not describe this version, so the advice starts with its verdict.
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s %s", best.Message, ExplainCRDs(u, best.Tag))
 	default:
 		return nil

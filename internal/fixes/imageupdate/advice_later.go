@@ -39,6 +39,7 @@ func IsIncomparableChart(c *candorv1alpha1.Candidate) bool {
 	return c.Verdict == candorv1alpha1.VerdictUnknown && c.Chart != nil && len(c.Chart.Images) == 0
 }
 
+// mayDoMore reports whether c may remove more than the offer, or anything at all if there is no offer.
 func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
 	switch offer := u.Status.Offer(); {
 	case IsRefused(c), IsUnavailable(*c), IsFarOlder(*c), keepsImage(c, u.Spec.Image):
@@ -62,7 +63,7 @@ func keepsImage(c *candorv1alpha1.Candidate, running candorv1alpha1.Artifact) bo
 	return c.Tag == cmp.Or(running.Tag, NoTag) && c.Digest == cmp.Or(running.Digest, NoDigest)
 }
 
-// isMorePromising is true if other is nil.
+// isMorePromising reports whether the advice should name c instead of other, which can be nil.
 func isMorePromising(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case other == nil:
@@ -76,7 +77,7 @@ func isMorePromising(c, other *candorv1alpha1.Candidate) bool {
 	}
 }
 
-// AdviseLaterRelease takes the result of LaterRelease, and that of Needs.String.
+// AdviseLaterRelease returns the advice to try c, which is the result of LaterRelease. needs is the result of Needs.String.
 func AdviseLaterRelease(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, needs string) *candorv1alpha1.Advice {
 	action := candorv1alpha1.AdviceChangeTag
 	if c.Chart != nil {
@@ -96,7 +97,8 @@ func AdviseLaterRelease(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candida
 	return advice
 }
 
-// DescribeLaterRelease returns two sentences about the LaterRelease, for a step that is something else. The result can be empty.
+// DescribeLaterRelease returns two sentences about the LaterRelease, for an output that recommends another action first. The
+// result can be empty.
 func DescribeLaterRelease(u *candorv1alpha1.ImageUpdate) string {
 	c := LaterRelease(u)
 	if c == nil {
@@ -136,12 +138,14 @@ func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) st
 	case !c.BeyondScope && IsIncomparableChart(c):
 		return c.Message
 	case !c.BeyondScope:
+		// LaterRelease returns a gain within the scope only if another version of the chart is best for the whole release.
 		return "Candor prefers another version for the chart's other images, and updates a release with one version at a time."
 	case u.Status.PullRequest.Declines(c):
 		return DescribeDecline(u.Status.PullRequest, c)
 	case IsOtherMajor(u, c.Version()):
 		return "Read its release notes first, because it is a major update, which Candor never proposes."
 	case !isWithin(u, c, candorv1alpha1.UpdateScopeMinor):
+		// Apart from major updates, the widest scope excludes only a chart version that skips a required minor version.
 		return "Install each minor version in between first, because this chart may support no larger step."
 	case NeedsNewCRDs(u, c.Tag):
 		return "Update the whole installation, because a minor version of a controller can need new CRDs."
@@ -166,6 +170,7 @@ func adviseValues(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	case keepsImage(newest, u.Spec.Image):
 		cause = fmt.Sprintf("The newest chart for this cluster, %s %s, has the same image.", newest.Chart.Name, version)
 	case newest.Verdict == candorv1alpha1.VerdictSkipped:
+		// An unscanned version would be the LaterRelease, unless a scanned version sets the same tag.
 		cause = fmt.Sprintf("The newest chart for this cluster, %s %s, sets the tag %s, like a version that Candor has rejected.",
 			newest.Chart.Name, version, newest.Tag)
 	default:

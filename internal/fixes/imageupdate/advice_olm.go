@@ -46,6 +46,7 @@ type Channel struct {
 // KindClusterExtension is the kind with which OLM v1 installs an operator. It has no Subscription.
 const KindClusterExtension = "ClusterExtension"
 
+// adviseOLM returns the advice for an operator that OLM has installed. o is its ClusterServiceVersion or its ClusterExtension.
 func adviseOLM(o Owner) *candorv1alpha1.Advice {
 	if o.Kind == KindClusterExtension {
 		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "Update the operator: allow a newer version or channel in spec.source.catalog of "+
@@ -67,6 +68,7 @@ func adviseOLM(o Owner) *candorv1alpha1.Advice {
 			`To approve the plan, run: kubectl -n %[5]s patch installplan %[1]s --type=merge -p '{"spec":{"approved":true}}'`,
 			s.InstallPlan, nameFirst(s.Installs), source, s.describePlan(own), o.Namespace)
 	}
+	// The catalog states a version only for the head of a channel. Otherwise, the name is the only source, and can lack one.
 	installed := csvVersion.FindString(o.Name)
 	if own.Head == o.Name {
 		installed = own.Version
@@ -96,7 +98,8 @@ func (s *Subscription) findOwnChannel() Channel {
 	return Channel{Name: s.Channel}
 }
 
-// describePlan compares the waiting plan with its channel, because OLM does not renew a plan when the channel gets a newer version.
+// describePlan returns the end of the sentence about the waiting plan. It warns if the plan lacks the channel's head, because OLM does not
+// renew a plan when the channel gets a newer version.
 func (s *Subscription) describePlan(own Channel) string {
 	if own.Head != "" && !slices.Contains(s.Installs, own.Head) {
 		return fmt.Sprintf("which already has %s, so expect another plan after this one, which Candor has not scanned", own.Head)
@@ -112,7 +115,7 @@ func (s *Subscription) describeNextChannel(own Channel, installed string) string
 	}
 	newer := slices.DeleteFunc(slices.Clone(s.Channels), func(c Channel) bool { return compareVersions(c.Version, installed) <= 0 })
 	slices.SortFunc(newer, func(a, b Channel) int {
-		// Of stable-2.1 and stable, the longer name stays with its version.
+		// If stable-2.1 and stable have the same head, the longer name comes first, because that channel stays with its version.
 		return cmp.Or(compareVersions(a.Version, b.Version), len(b.Name)-len(a.Name), cmp.Compare(a.Name, b.Name))
 	})
 	series := channelVersion.ReplaceAllString(own.Name, "")

@@ -29,6 +29,7 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	if advice := adviseBuild(u, s); advice != nil {
 		return advice
 	}
+	// Without a report, the needs from the previous advice still apply.
 	needs := previous.Needs
 	if s.Needs != nil {
 		needs = s.Needs.String()
@@ -39,6 +40,7 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	case s.Owner != nil:
 		return withNeeds(AdviseOwner(*s.Owner), needs)
 	case later != nil && IsJudged(u) && isWorthTrying(later, needs):
+		// IsJudged ensures that no pending scan can still lead to an offer within the scope.
 		return withCacheHint(u, AdviseLaterRelease(u, later, needs))
 	case s.IsSearched && KindOf(u) == candorv1alpha1.SearchChart:
 		return withNeeds(adviseValues(u), needs)
@@ -58,7 +60,7 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	}
 }
 
-// isWorthTrying is false for an unscanned tag if no package has a fix.
+// isWorthTrying is false for an unscanned tag if needs is empty, which means that no package has a fix that the tag could contain.
 func isWorthTrying(later *candorv1alpha1.Candidate, needs string) bool {
 	return needs != "" || later.Verdict.IsGain() || later.Chart != nil
 }
@@ -72,6 +74,7 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 	if check := u.Status.RegistryCheck; isSearched && check != nil && check.VariantTag != "" {
 		return withCacheHint(u, withNeeds(adviseVariant(check.VariantTag), needs.String()))
 	}
+	// Until a search has ended, a better tag may exist, so an update remains possible.
 	step, note := "Update or rebuild the image to get", ""
 	if isSearched {
 		step, note = "Rebuild the image with", describeAlternative(u, needs)
@@ -109,12 +112,14 @@ func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 	case !IsVersioned(u.Spec.Image.Tag) && !slices.Contains(newestTags, u.Spec.Image.Tag):
 		return "If you do not build the image, look for a newer tag, because Candor can order only tags that are versions."
 	case hasPartialList(u):
+		// The list may lack a newer tag, and withCacheHint adds the remedy for that.
 		return ""
 	default:
 		return "If you do not build the image, ask its publisher for a new build."
 	}
 }
 
+// hasPartialList reports whether the registry's list of tags looks incomplete, like that of a pull-through cache.
 func hasPartialList(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.RegistryCheck != nil && u.Status.RegistryCheck.PartialList
 }

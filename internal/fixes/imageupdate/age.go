@@ -32,6 +32,7 @@ func IsProposedEarly(c *candorv1alpha1.Candidate) bool {
 	return c != nil && isYoung(c) && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 }
 
+// isYoung needs no clock, because ApplyMinimumAge clears minimumAgeTime once that time has passed.
 func isYoung(c *candorv1alpha1.Candidate) bool { return !c.MinimumAgeTime.IsZero() }
 
 // isYounger reports whether c reaches the minimum age after other.
@@ -54,6 +55,7 @@ func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate
 	penalties := func(c *candorv1alpha1.Candidate) []int32 {
 		return []int32{penalty(status.PullRequest.Declines(c)), penalty(slices.Contains(OtherVersions(status), c.Version()))}
 	}
+	// A penalty is -1, so comparing b with a sorts the candidates without one first.
 	return slices.MinFunc(waiting, func(a, b *candorv1alpha1.Candidate) int {
 		return cmp.Or(slices.Compare(penalties(b), penalties(a)), WaitsUntil(a).Compare(WaitsUntil(b)))
 	})
@@ -74,7 +76,7 @@ func (s *Settings) KeptVersion(status *candorv1alpha1.ImageUpdateStatus) string 
 	return kept.Version()
 }
 
-// KeepWithin returns items, in which the first one that isKept accepts is among the first n.
+// KeepWithin returns items, and moves the first one that isKept accepts up to the nth place if it comes later. n must be positive.
 func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
 	i := slices.IndexFunc(items, isKept)
 	if i < n {
@@ -105,14 +107,16 @@ func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now
 	}
 }
 
-// mustWait exempts an image that a user has merged, because a revert can be noticed only while the image is on offer.
+// mustWait reports whether c is too young to be the offer. It exempts an image that a user has merged, because Candor can notice a revert
+// only while the image is the offer.
 func mustWait(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) bool {
 	pr := ptr.Deref(status.PullRequest, candorv1alpha1.PullRequestStatus{})
 	isMerged := pr.State == candorv1alpha1.PullRequestMerged && pr.Tag == c.Version() && pr.Digest == c.Digest
 	return isWaiting(c) && !isMerged
 }
 
-// minimumAgeTime trusts the build date only if Candor knows nothing else, because the publisher can choose it.
+// minimumAgeTime returns the time when c reaches the minimum age, or zero if it needs no wait. It uses the build date only if Candor has
+// not seen c appear, because the publisher can choose that date. Without either time, c does not wait.
 func (s *Settings) minimumAgeTime(c *candorv1alpha1.Candidate, now time.Time) metav1.Time {
 	since := c.FirstSeenTime
 	if since.IsZero() {

@@ -28,7 +28,7 @@ func (e *InterruptedError) Error() string {
 }
 
 // NextAttempt returns the record to store before a rendering for u. last is the stored one, or nil. process identifies this run of the
-// manager, which has survived its own attempts. The error is an *InterruptedError.
+// manager, so a record with another process shows that the manager has stopped during a rendering. The error is an *InterruptedError.
 func NextAttempt(
 	last *candorv1alpha1.RenderAttempt, u *candorv1alpha1.ImageUpdate, process string, now time.Time,
 ) (*candorv1alpha1.RenderAttempt, error) {
@@ -43,12 +43,13 @@ func NextAttempt(
 		// The manager has survived its last attempt, so that was no interruption.
 		next.Interruptions = last.Interruptions
 	case now.Before(last.RetryTime.Time):
-		// An earlier run of the manager has stopped during the rendering.
+		// An earlier run of the manager has stopped during the rendering, and the delay has not passed.
 		return nil, &InterruptedError{last.RetryTime.Time}
 	default:
+		// The delay after an interruption has passed, so this attempt starts, with twice the delay.
 		next.Interruptions = last.Interruptions + 1
 	}
-	delay := min(minRenderDelay<<min(next.Interruptions, 10), maxRenderDelay)
+	delay := min(minRenderDelay<<min(next.Interruptions, 10), maxRenderDelay) // the inner limit prevents an overflow
 	next.RetryTime = metav1.NewTime(now.Add(delay)).Rfc3339Copy()
 	return next, nil
 }

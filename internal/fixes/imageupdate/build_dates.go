@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// maxBuildLag is how much older than the running image a candidate can be. A patch for an old minor version can be months younger than
-	// the last build of the next one.
+	// maxBuildLag is how much older than the running image a candidate can be. The limit is high, because a running patch of an old
+	// minor version can be months younger than the last build of the next one.
 	maxBuildLag = 180 * 24 * time.Hour
 	// firstImageYear is the year of Docker's first release.
 	firstImageYear = 2013

@@ -83,8 +83,10 @@ func (s BuildSearch) Run() (Builds, error) {
 		isRunning := digest == s.Image.Digest
 		switch {
 		case isRunning && !isOwnTag:
+			// The running image is the newest build, so the remaining tags have no newer one.
 			return Builds{builds, fmt.Sprintf("The tag %s refers to the running image.", tag)}, nil
 		case isRunning, digest == "", findBuild(builds, digest) != nil:
+			// The tag has not moved, does not exist, or repeats an earlier tag's image.
 			continue
 		}
 		c := candorv1alpha1.Candidate{Tag: tag, Digest: digest, AdviceOnly: true}
@@ -146,6 +148,7 @@ func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Adv
 		return nil
 	}
 	c := &u.Status.Candidates[i]
+	// left holds the needs that the build does not meet. s.Needs is nil while no report describes the running image.
 	var left Needs
 	switch {
 	case s.Needs != nil:
@@ -191,7 +194,7 @@ func adviseRestartFor(c *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
 		chooseVerb(c, "Restart", "Decide whether to restart"), DescribeEffect(c), c.Digest)
 }
 
-// adviseDeployment takes the workload's owner, or nil.
+// adviseDeployment returns the advice to deploy the build c. owner is nil unless an operator creates the workload.
 func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, owner *Owner) *candorv1alpha1.Advice {
 	place := fmt.Sprintf("Candor scanned its digest %s on %s", c.Digest, c.ScanTime.UTC().Format(dayLayout))
 	if owner != nil {
@@ -229,8 +232,10 @@ func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 		case c.Verdict.IsGain():
 			continue // adviseBuild names it if it is worth deploying
 		case c.Removed.Total > 0:
+			// The build was rejected for the vulnerabilities that it adds.
 			return fmt.Sprintf("Do not deploy the build %s, which %s.", nameBuild(&c), DescribeEffect(&c))
 		case hasSameFixes(u):
+			// The build removes nothing, and the fixable vulnerabilities have not changed since its scan.
 			return fmt.Sprintf("The build %s still has the vulnerabilities.", nameBuild(&c))
 		}
 		for _, v := range c.Remaining.Top { // the scan does not cover the vulnerabilities that were published since

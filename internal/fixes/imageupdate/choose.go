@@ -18,7 +18,8 @@ func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpda
 	status := withSharedPullRequest(u, others).Status
 	best := Choose(&status)
 
-	// The newest minor version is scanned before the nearer ones, but must not win a tie. An announced offer stays.
+	// Choose gives a tie to the first candidate, and the newest minor version can be listed before a nearer one. The nearest must win, so
+	// the choice is repeated in that order. The current offer stays, because users have been notified of it.
 	if best != nil && best.Chart == nil && distanceOf(u, best.Tag) == UpdateMinor && !IsSame(best, u.Status.Offer()) {
 		status.Candidates = sortNearestMinorFirst(u)
 		best = Choose(&status)
@@ -52,7 +53,8 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 		}
 	}
 
-	// Candor notices a revert while it looks for the edit in Git, which it never does for such a tag. The merge would pin it for good.
+	// A merged tag that needs new CRDs is not pinned, because it would stay pinned even after a revert. Candor notices a revert only while
+	// it looks for the edit in Git, which it never does for such a tag.
 	if pr.State == candorv1alpha1.PullRequestMerged && NeedsNewCRDs(u, pr.Tag) {
 		pr.State = ""
 	}
@@ -66,6 +68,7 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	isPinned := func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) && !IsRolledBack(c) }
 	if i := slices.IndexFunc(gains, isPinned); i >= 0 {
 		pinned := gains[i]
+		// Only a candidate that is worth another review can displace the pinned one.
 		gains = slices.DeleteFunc(gains, func(c *candorv1alpha1.Candidate) bool { return !canReplace(status.PullRequest, c, pinned) })
 		if len(gains) == 0 || !status.PullRequest.IsOpen() { // a merged version stays the offer until its rollout
 			return pinned.DeepCopy()
@@ -90,7 +93,8 @@ func listGains(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candi
 	var gains []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
 		c := &status.Candidates[i]
-		lacksAdvisories := c.Reason == candorv1alpha1.UnknownEndOfLife || c.UnsupportedOS // the earlier verdict can have lacked them too
+		// If the scanner has no advisories for the candidate's system, the previous verdict may have lacked them too, so it does not stay.
+		lacksAdvisories := c.Reason == candorv1alpha1.UnknownEndOfLife || c.UnsupportedOS
 		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !lacksAdvisories
 		switch {
 		case IsUnavailable(*c):
@@ -115,7 +119,8 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 	switch {
 	case pr.Declines(c), lacksDraft(pr, c):
 		return false
-	case pr.Ownership() == candorv1alpha1.ExternalPullRequest: // it stays open, so a weaker pull request would compete with it
+	case pr.Ownership() == candorv1alpha1.ExternalPullRequest:
+		// The external pull request stays open, so a second one would compete with it, and must remove more urgent vulnerabilities.
 		return Supersedes(c, pinned) && removesMoreUrgent(c, pinned)
 	default:
 		return Supersedes(c, pinned)
@@ -128,6 +133,7 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case isUnproven(c) != isUnproven(other):
+		// A candidate that is a gain only through unconfirmed removals loses to any other.
 		return isUnproven(other)
 	case confirmedRemovals(c).Exploited != confirmedRemovals(other).Exploited:
 		return removesMoreUrgent(c, other)
@@ -170,7 +176,8 @@ func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
 	return ""
 }
 
-// benefit returns a key for sorting. The candidates that can get no pull request come last.
+// benefit returns a key that is highest for the best candidate. An earlier element outweighs all later ones, so the candidates that can
+// get no pull request rank lowest.
 func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
 	removed := confirmedRemovals(c)
 	return []int32{

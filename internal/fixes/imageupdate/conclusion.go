@@ -60,6 +60,7 @@ func IsUnmovedFloatingTag(u *candorv1alpha1.ImageUpdate) bool {
 func concludeSearch(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion {
 	switch awaited := Awaited(&u.Status); {
 	case KindOf(u) == candorv1alpha1.SearchNone:
+		// No chart sets the image, and its tag can neither be ordered nor move.
 		return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
 	case IsUnmovedFloatingTag(u) && !facts.IsPinned:
 		// Without a version or a digest in the workload, there is nothing to edit. That matters more than a failure of the registry.
@@ -78,7 +79,8 @@ func concludeSearch(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion
 	}
 }
 
-// explainNoProposal takes the type of the condition that reports the search, and the noun for a candidate.
+// explainNoProposal returns the Conclusion if there is no offer. searchCondition is the type of the condition that reports the search, and
+// noun is the word for a candidate. The result is ready only if neither the search nor a scan has failed.
 func explainNoProposal(u *candorv1alpha1.ImageUpdate, facts SearchFacts, searchCondition, noun string) Conclusion {
 	search := meta.FindStatusCondition(u.Status.Conditions, searchCondition)
 	candidates := u.Status.Candidates
@@ -95,6 +97,7 @@ func explainNoProposal(u *candorv1alpha1.ImageUpdate, facts SearchFacts, searchC
 	case slices.ContainsFunc(candidates, hasUnusableScan):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, message+" Compare the images yourself, or wait for a newer "+noun+".")
 	case slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict.IsGain() }):
+		// A gain without an offer means that ChooseFor has preferred another version for the whole release.
 		message = "The version that is best for the images that are updated together does not change this image."
 	}
 
@@ -120,6 +123,7 @@ func joinVerdicts(candidates []candorv1alpha1.Candidate) string {
 	return strings.Join(slices.Compact(messages), " ")
 }
 
+// hasUnusableScan reports whether c's reports could not be compared. It excludes a chart version that was never scanned.
 func hasUnusableScan(c candorv1alpha1.Candidate) bool {
 	return c.Verdict == candorv1alpha1.VerdictUnknown && !IsIncomparableChart(&c)
 }

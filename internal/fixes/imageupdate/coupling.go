@@ -53,19 +53,21 @@ func WithCompanions(c candorv1alpha1.Candidate, companions []candorv1alpha1.Imag
 	return c
 }
 
+// isUnpublished reports whether the registry lacks a companion's new tag, for which the search then stores no digest.
 func isUnpublished(change candorv1alpha1.ImageChange) bool { return change.To.Digest == "" }
 
 // NeedsNewCRDs reports whether a tag is a minor version of a controller whose CRDs the origin also applies. Such a version can fail to
 // start with the old CRDs. If that happens to Flux, it cannot even fetch the revert.
 func NeedsNewCRDs(u *candorv1alpha1.ImageUpdate, tag string) bool {
+	// ReleaseOf is nil unless the candidates are versions of a chart. This rule is only for an edit that changes a tag.
 	if CouplingOf(u).CRDs == "" || ReleaseOf(u) != nil || tag == u.Spec.Image.Tag {
 		return false
 	}
 	return len(NewerTags(u.Spec.Image, []string{tag}, candorv1alpha1.UpdateScopePatch)) == 0
 }
 
-// PreferPatches reorders the result of NewerTags, so that the tags that need new CRDs take two places among the candidates at most while
-// there are others. These show whether an update of the whole installation would help.
+// PreferPatches reorders the result of NewerTags, so that tags that need new CRDs do not displace the patches that Candor can propose. Two
+// of those tags still come early, because their scans show whether an update of the whole installation would help.
 func PreferPatches(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 	var patches, minors []string
 	for _, tag := range tags {

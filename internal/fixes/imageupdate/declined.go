@@ -15,6 +15,7 @@ type Decline = candorv1alpha1.DeclinedPullRequest
 
 // FindDecline returns the pull request for an item of declinedTags. Its URL is empty if it is unknown.
 func FindDecline(pr *candorv1alpha1.PullRequestStatus, version string) Decline {
+	// pr itself describes the latest pull request, and DeclinedPullRequests the earlier ones. A version can be a digest if the tag stayed.
 	isRecorded := version == pr.Tag || version == candorv1alpha1.DeclinedDigest(pr.Digest)
 	isReverted := pr.State == candorv1alpha1.PullRequestReverted
 	isRefused := isReverted || pr.State == candorv1alpha1.PullRequestDeclined

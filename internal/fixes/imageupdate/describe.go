@@ -47,7 +47,7 @@ func explainUnconfirmed(c *candorv1alpha1.Candidate) string {
 	return " " + UnconfirmedCause
 }
 
-// DescribeWait returns a sentence about a candidate that has ObjectionTooNew.
+// DescribeWait returns a sentence about a candidate that waits for the minimum age.
 func DescribeWait(c *candorv1alpha1.Candidate) string {
 	return fmt.Sprintf("%s has not reached the minimum age that the policy sets in spec.fixes.rules.minimumAgeHours.", nameCandidate(c))
 }
@@ -79,6 +79,7 @@ func DescribeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Cand
 	if len(proposal.Companions) > 0 && IsInRelease(u) {
 		text += " The numbers include " + NameCompanions(u) + ", whose tag changes too."
 	}
+	// The verdict then comes from the report about that workload, for which the scanner may have used another database.
 	if proposal.RunningIn != "" {
 		text += fmt.Sprintf(" %s already runs it, but the two images were scanned separately.", proposal.RunningIn)
 	}
@@ -124,6 +125,7 @@ func describeBothSides(c *candorv1alpha1.Candidate, serious candorv1alpha1.Vulne
 	return fmt.Sprintf("%s, but adds %d (%s), including %s", text, c.Added.Total, listSeverities(*c.Added), describeVulnerability(serious))
 }
 
+// describeAccepted returns a clause about the additions that are suppressed, and that the verdict ignores, or an empty string.
 func describeAccepted(c *candorv1alpha1.Candidate) string {
 	if c.AddedSuppressed == nil {
 		return ""
@@ -211,7 +213,8 @@ func describeNoGain(c *candorv1alpha1.Candidate) string {
 	return fmt.Sprintf("%s removes no vulnerabilities, and adds %d (%s).", nameCandidate(c), c.Added.Total, listSeverities(*c.Added))
 }
 
-// describeRejection takes the index in Changes of the image that adds the serious vulnerability.
+// describeRejection returns the message of a rejected candidate. image is the index in Changes of the image that adds the serious
+// vulnerability. For a tag, 0 is the ImageUpdate's own image, which needs no name.
 func describeRejection(c *candorv1alpha1.Candidate, image int, serious candorv1alpha1.Vulnerability) string {
 	text := nameCandidate(c) + " " + describeBothSides(c, serious)
 	if c.Chart != nil || image > 0 {

@@ -29,7 +29,7 @@ type Sighting struct {
 	HasDroppedSeries bool
 }
 
-// HasNews reports whether Record needs the Others.
+// HasNews reports whether the search has found a new candidate. Only then does Record need the Others.
 func (s Sighting) HasNews(u *candorv1alpha1.ImageUpdate) bool {
 	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return findSameBuild(s.Earlier, &c) == nil })
 }
@@ -74,6 +74,7 @@ func (s Sighting) findInOthers(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.
 	for i := range s.Others {
 		other := &s.Others[i]
 		isSameRepository := other.Spec.Image.Registry == u.Spec.Image.Registry && other.Spec.Image.Repository == u.Spec.Image.Repository
+		// Only a chart can be the candidate of images from different repositories.
 		if c.Chart == nil && !isSameRepository {
 			continue
 		}
@@ -88,6 +89,7 @@ func (s Sighting) findInOthers(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.
 	return earliest
 }
 
+// findSameBuild returns the candidate that has the same new images as c, or nil.
 func findSameBuild(candidates []candorv1alpha1.Candidate, c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
 	for i := range candidates {
 		if other := &candidates[i]; isSameRelease(c, other) && !hasMovedTag(c, other) {

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// ProofLifetime is how long a scan supports a new pull request, and the age at which it is repeated for one that could be ready.
+	// ProofLifetime is how long a scan supports a new pull request. An older scan is repeated before a pull request opens or becomes ready.
 	ProofLifetime = 24 * time.Hour
-	// RenewalAge is the age from which a step gives the date of its scan, and Candor repeats the scan of any other offer.
+	// RenewalAge is the age at which Candor repeats the scan of any other offer, and from which outputs give the date of the scan.
 	RenewalAge = 7 * 24 * time.Hour
-	// maxDeferral is the age at which a vulnerability without a fix outdates a scan too.
+	// maxDeferral is how long a scan stays in use although vulnerabilities without a fix have changed.
 	maxDeferral = 7 * 24 * time.Hour
 )
 
@@ -24,11 +24,11 @@ const (
 
 // ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
-	others := companionsHash(u)
+	otherImages := companionsHash(u)
 	if chart := ReleaseOf(u); chart != nil {
-		others = chart.EntriesHash
+		otherImages = chart.EntriesHash
 	}
-	return Hash(u.Name+u.Spec.Provider, u.Spec.EntriesHash+others, u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name+u.Spec.Provider, u.Spec.EntriesHash+otherImages, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 // IsScanRunning reports whether u's most recent scan has not ended.
@@ -47,6 +47,7 @@ func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 	return Hash(u.Name+u.Spec.Provider, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
+// companionsHash changes with the fixable vulnerabilities of the release's other images.
 func companionsHash(u *candorv1alpha1.ImageUpdate) string {
 	if u.Status.RegistryCheck == nil {
 		return ""
@@ -54,6 +55,7 @@ func companionsHash(u *candorv1alpha1.ImageUpdate) string {
 	return u.Status.RegistryCheck.CompanionsHash
 }
 
+// hasSameFixes reports whether the vulnerabilities that have a fix or an exploit are unchanged since u's most recent scan.
 func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Scan != nil && u.Status.Scan.FixableHash == FixableHash(u)
 }
@@ -106,9 +108,11 @@ func FindRenewal(u *candorv1alpha1.ImageUpdate, now time.Time) int {
 	switch {
 	case offer == nil, !IsScanCurrent(u), ageOf(u, *offer, now) < RenewalAge:
 		return -1
-	case u.Status.PullRequest.Declines(offer): // no output recommends it
+	case u.Status.PullRequest.Declines(offer):
+		// No output recommends a declined version, so it needs no recent scan.
 		return -1
-	case u.Status.Scan.Renewal && now.Sub(u.Status.Scan.StartTime.Time) < ProofLifetime: // the last attempt has failed
+	case u.Status.Scan.Renewal && now.Sub(u.Status.Scan.StartTime.Time) < ProofLifetime:
+		// The verdict is still old after a recent renewal, so that renewal has failed. The next one waits for a day.
 		return -1
 	}
 

@@ -18,6 +18,7 @@ func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 		return false
 	}
 	names := []string{path.Join(image.Registry, image.Repository), image.Repository}
+	// Users write an image from Docker Hub in several ways, such as nginx, docker.io/nginx and docker.io/library/nginx.
 	if imagename.IsDockerHub(image.Registry) {
 		short := strings.TrimPrefix(image.Repository, "library/")
 		names = append(names, "docker.io/"+image.Repository, short, "docker.io/"+short)
@@ -41,7 +42,7 @@ func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 			continue
 		}
 		if slices.Contains(OtherVersions(&u.Status), c.Version()) && distanceOf(u, c.Version()) != UpdatePatch {
-			continue // another tool's choice must not end Candor's own search
+			continue // an ignored image in another pull request's larger update must not prevent Candor's own, smaller one
 		}
 		for _, change := range c.Chart.Images {
 			if s.IgnoresImage(change.From) {

@@ -26,7 +26,8 @@ const maxContainers = 100
 
 var invalidNameCharacters = regexp.MustCompile(`[^a-z0-9]+`)
 
-// Name returns the name of the first ImageUpdate for an image. The tag counts only if the scanner did not report a digest.
+// Name returns the name of the first ImageUpdate for an image. Further ones exist if the image has several origins. The tag is
+// part of the hash only if the scanner did not report a digest.
 func Name(image candorv1alpha1.Artifact) string {
 	base := invalidNameCharacters.ReplaceAllString(strings.ToLower(path.Base(image.Repository)), "-")
 	base = cmp.Or(strings.Trim(base[:min(len(base), 40)], "-"), "image")
@@ -66,11 +67,11 @@ func groupByImage(settings *Settings, findings []*candorv1alpha1.Finding) map[st
 	return byImage
 }
 
-// newSpec returns the spec for Findings about one image.
+// newSpec returns the spec for Findings about one image. The spec can list only maxContainers, so it ignores the Findings after those.
 func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1.ImageUpdateSpec {
-	spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
+	spec := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}
 	spec.Provider = storeProvider(settings.Provider)
-	priorities := sets.New[string]()
+	contents, priorities := sets.New[string](), sets.New[string]() // sets, so that another container with the same facts changes no hash
 	for i, f := range group[:min(len(group), maxContainers)] {
 		source, evidence := f.Spec.Source, f.Spec.Evidence
 		// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
@@ -80,16 +81,21 @@ func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1
 		}
 		spec.Containers = append(spec.Containers,
 			candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})
+		// evidence.Digest is a hash of the vulnerabilities, and not the digest of the image.
 		contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
 		priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
 	}
 	spec.Rollbacks = listRollbacks(spec.Image, group)
+
+	// A new EntriesHash outdates the scan. A new EPSS score or a missed deadline must not, so those change only the UrgencyHash, which makes
+	// the controller compute spec.urgency again.
 	spec.EntriesHash = Hash(sets.List(contents)...)
 	spec.UrgencyHash = Hash(append(sets.List(priorities), spec.EntriesHash)...)
 	return spec
 }
 
-// needsUpdate includes stale Findings, so that a scanner outage does not close pull requests.
+// needsUpdate reports whether f is an open, unsuppressed Finding about an image. It includes stale Findings, so that a scanner outage does
+// not close pull requests, unless they were resolved before the outage. IsManaged excludes a Finding that Candor has not created.
 func needsUpdate(f *candorv1alpha1.Finding) bool {
 	isPresent := f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved
 	return isPresent && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Repository != "" &&

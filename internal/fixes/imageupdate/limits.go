@@ -3,12 +3,13 @@
 
 package imageupdate
 
-// These are the default limits on routine pull requests. Fixes for exploited vulnerabilities have higher ones.
+// These are the limits on pull requests that remove no exploited vulnerability, unless a policy sets others. Package pullrequest enforces
+// them, and its defaultFactors raises them for each higher Priority.
 const (
-	// DefaultNamespaceBudget is the number of new pull requests for a namespace in a day.
+	// DefaultNamespaceBudget is the number of new pull requests for a namespace in any 24 hours.
 	DefaultNamespaceBudget = 1
-	// DefaultClusterBudget is the number of new pull requests for the cluster in a day.
+	// DefaultClusterBudget is the number of new pull requests for the cluster in any 24 hours.
 	DefaultClusterBudget = 5
-	// DefaultMaxOpen is the number of open pull requests for a namespace.
+	// DefaultMaxOpen is the number of pull requests that can be open for a namespace at the same time.
 	DefaultMaxOpen = 5
 )

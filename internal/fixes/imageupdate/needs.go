@@ -19,7 +19,7 @@ import (
 // maxNeeds is the maximum length of an ImageUpdate's status.advice.needs.
 const maxNeeds = 1536
 
-// systemEcosystems identifies the packages of the operating system if a report lacks their part.
+// systemEcosystems identifies the packages of the operating system if a report does not mark them as findings.PartOS.
 var systemEcosystems = []string{findings.EcosystemAPK.String(), findings.EcosystemDeb.String(), findings.EcosystemRPM.String()}
 
 // Needs is what a new build of an image must change. It follows from the scanner's report alone.
@@ -64,7 +64,8 @@ func nameUpgrades(upgrades []upgrade.PackageUpgrade) string {
 	var names, previousFiles []string
 	all, named := sets.New[string](), sets.New[string]()
 	for _, u := range upgrades {
-		place := strings.Join(u.Files, ",") // a copy in another file can be the team's own
+		// A package counts once for each set of files, because a copy in another file can be the team's own.
+		place := strings.Join(u.Files, ",")
 		for _, name := range u.Packages {
 			all.Insert(name + " " + place)
 		}
@@ -80,6 +81,7 @@ func nameUpgrades(upgrades []upgrade.PackageUpgrade) string {
 		}
 		switch {
 		case len(u.Files) == 0:
+			// The report names no file for the package.
 		case len(u.Files) == 1 && slices.Equal(u.Files, previousFiles):
 			name += " (in the same file)"
 		case len(u.Files) == 1:
@@ -102,7 +104,7 @@ func withNeeds(advice *candorv1alpha1.Advice, needs string) *candorv1alpha1.Advi
 	completed := *advice
 	completed.Needs = findings.Clean(needs, maxNeeds)
 	endsWithCommand := advice.Action == candorv1alpha1.AdviceApproveInstallPlan
-	if completed.Needs != "" && !endsWithCommand {
+	if completed.Needs != "" && !endsWithCommand { // a sentence after a command would look like a part of it
 		completed.Message = findings.Clean(advice.Message+" The image needs "+completed.Needs+".", maxAdvice)
 	}
 	return &completed

@@ -41,7 +41,7 @@ func (in Inventory) Specs() map[string]candorv1alpha1.ImageUpdateSpec {
 		whole := newSpec(in.Settings, group)
 		for name, part := range in.divide(image, group, existing[image]) {
 			spec := newSpec(in.Settings, part)
-			spec.EntriesHash = whole.EntriesHash // a division must not outdate the verdicts
+			spec.EntriesHash = whole.EntriesHash // moving a Finding to another ImageUpdate must not outdate the verdicts
 			spec.UrgencyHash = whole.UrgencyHash
 			specs[name] = spec
 		}
@@ -51,7 +51,9 @@ func (in Inventory) Specs() map[string]candorv1alpha1.ImageUpdateSpec {
 
 // divide returns the Findings of an image, keyed by the name of their ImageUpdate. first is the image's Name, which one origin keeps.
 func (in Inventory) divide(first string, group []*candorv1alpha1.Finding, existing []*candorv1alpha1.ImageUpdate) map[string][]*candorv1alpha1.Finding {
-	names, listedIn, shown := sets.New(first), map[string]string{}, ""
+	names := sets.New(first)
+	listedIn := map[string]string{} // the name of the ImageUpdate that lists each Finding today
+	var shown string                // the origin in the status of the first ImageUpdate
 	for _, u := range existing {
 		names.Insert(u.Name)
 		for _, c := range u.Spec.Containers {
@@ -66,8 +68,8 @@ func (in Inventory) divide(first string, group []*candorv1alpha1.Finding, existi
 		return map[string][]*candorv1alpha1.Finding{first: group}
 	}
 
-	// The first ImageUpdate stays with the origin that its pull request is for. That is the one in its status, or else that of a workload
-	// that it lists, or else any.
+	// The first ImageUpdate stays with the origin that its pull request is for. That is the one in its status (current), or else that of
+	// a workload that it lists (listed), or else any (newcomer). Each other origin gets an ImageUpdate of its own.
 	origins := make([]string, len(group))
 	var current, listed, newcomer string
 	for i, f := range group {

@@ -128,7 +128,8 @@ func IsSmallerStep(c, other *candorv1alpha1.Candidate) bool {
 	return isNewerTag(other.Tag, c.Tag)
 }
 
-// FindVersion returns the candidate for a version, or nil. The offer comes first, because it keeps its verdict during a scan.
+// FindVersion returns the candidate for a version, or nil. The offer comes first, because it keeps its verdict during a scan. An offer
+// with RunningIn is excluded, because its verdict comes from another workload's report, which supports no pull request.
 func FindVersion(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.Candidate {
 	if offer := u.Status.Offer(); offer != nil && offer.Version() == version && offer.RunningIn == "" {
 		return offer
@@ -153,6 +154,7 @@ func HasVerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPull
 	case c == nil:
 		return false
 	case IsUnpublished(c):
+		// A missing tag is a verdict on any pull request that sets it, whatever its digest.
 		return true
 	case PinsOtherImage(other, c), lacksCompanions(u, c):
 		return false
@@ -166,11 +168,13 @@ func IsRefused(c *candorv1alpha1.Candidate) bool {
 	return c.Verdict == candorv1alpha1.VerdictRejected || c.Reason == candorv1alpha1.UnknownEndOfLife
 }
 
-// PinsOtherImage reports whether another pull request pins a digest that is not the candidate's. For a chart, it is the chart's digest.
+// PinsOtherImage reports whether another pull request pins a digest that is not the candidate's. It is false for a chart,
+// because the pinned digest is then that of the chart, and not that of an image.
 func PinsOtherImage(other *candorv1alpha1.OtherPullRequest, c *candorv1alpha1.Candidate) bool {
 	return c.Chart == nil && other.Digest != "" && other.Digest != c.Digest
 }
 
+// lacksCompanions reports whether c was judged without all the companions that its tag changes too.
 func lacksCompanions(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
 	movesTag := c.Chart == nil && c.Tag != u.Spec.Image.Tag
 	return movesTag && len(c.Companions) != len(CouplingOf(u).Companions)

@@ -17,16 +17,17 @@ const CurrentContainer = "current"
 // Pair names the containers for two images that a verdict compares.
 type Pair struct{ Current, Candidate string }
 
-// Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan.
+// Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan,
+// because an image lacks a platform of the nodes, or the registry does not serve it.
 func Pairs(c candorv1alpha1.Candidate) []Pair {
 	if c.MissingPlatforms != "" || IsUnpublished(&c) || IsUnavailable(c) || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
 	}
-	pairs, others := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
-	if c.Chart != nil {
-		pairs, others = nil, c.Chart.Images
+	pairs, changes := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
+	if c.Chart != nil { // a chart lists all of its images, including the running one
+		pairs, changes = nil, c.Chart.Images
 	}
-	for _, change := range others {
+	for _, change := range changes {
 		pairs = append(pairs, Pair{containerForImage(change.From), containerForImage(change.To)})
 	}
 	return pairs

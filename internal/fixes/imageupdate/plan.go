@@ -25,17 +25,19 @@ type Plan struct {
 }
 
 // PlanScan decides which candidates are worth a scan. The most promising one is scanned alone, because it usually makes the others
-// needless. Those after the first MaxCandidates are scanned only if none of the first is an update. others is as for ChooseFor.
+// needless. Those after the first MaxCandidates are spare: they are scanned only if none of the first is a gain. others holds the other
+// ImageUpdates of the release, because a version that is pinned or declined for one of them is so for u too.
 func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate, now time.Time) Plan {
 	u = withSharedPullRequest(u, others)
 	switch {
 	case IsScanCurrent(u):
-		// The verdicts stay, unless a pull request is about to open on a scan that is too old for that.
+		// The verdicts stay. Only a pull request that is about to open needs verdicts that are younger than the ProofLifetime.
 		return planWithout(u, func(c candorv1alpha1.Candidate) bool {
 			return IsRecheckRequested(u) && ageOf(u, c, now) >= ProofLifetime
 		})
 	case canDeferScan(u, now):
-		// A new verdict could not be compared with the deferred ones.
+		// Only vulnerabilities without a fix have changed, and no pull request depends on the verdicts, so they can stay for now. If any
+		// candidate needs a scan anyway, all are outdated, because its verdict could not be compared with the old ones.
 		if plan := planWithout(u, func(candorv1alpha1.Candidate) bool { return false }); len(plan.Due) == 0 {
 			return plan
 		}
@@ -53,30 +55,38 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	}
 	first, spare := orderByPromise(&u.Status)
 	order := slices.Concat(first, spare)
-	others := OtherVersions(&u.Status)
-	mayReplace := func(j int) bool { // a smaller step may do as much as another pull request's version
+	otherVersions := OtherVersions(&u.Status)
+
+	// Another pull request's minor or major version makes no scan needless, because a smaller step may do as much.
+	mayReplace := func(j int) bool {
 		version := plan.Candidates[j].Version()
-		return !slices.Contains(others, version) || distanceOf(u, version) == UpdatePatch
+		return !slices.Contains(otherVersions, version) || distanceOf(u, version) == UpdatePatch
 	}
 	leader := slices.IndexFunc(order, mayReplace) // the most promising candidate that can make others needless
 	for place, i := range order {
 		c := &plan.Candidates[i]
 		isRenewed := isOutdated(*c) && !c.AdviceOnly // no pull request depends on the scan of a build, so one is enough
+
+		// Each plan decides anew which candidates to skip.
 		if c.Verdict == candorv1alpha1.VerdictSkipped || isRenewed {
 			*c = WithoutVerdict(*c)
 		}
 		if c.Verdict != "" {
 			continue
 		}
+
+		// Each of these is the position of an earlier candidate whose verdict saves c's scan, or -1.
 		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return mayReplace(j) && makesNeedless(plan.Candidates[j], *c) })
 		failed := slices.IndexFunc(order[:place], func(j int) bool { return makesFutile(plan.Candidates[j], *c) })
 		preferred := slices.IndexFunc(first, func(j int) bool { return mayReplace(j) && isPreferred(plan.Candidates[j], *c) })
 		isSpare := place >= len(first)
+		isLeaderDue := leader >= 0 && slices.Contains(plan.Due, order[leader])
 		switch {
 		case len(plan.Due) == 0 && failed < 0 && mayBeSmallerStep(u, c, plan.pick(order[:place])):
-			// This comes before the skipping, because a nearer minor version wins a tie with one that removes everything.
+			// c is of the minor version before the best candidate so far. It is scanned even if that one removes everything, because the
+			// nearer version wins a tie.
 			plan.Due = append(plan.Due, i)
-		case sufficient >= 0 && !slices.Contains(others, c.Version()):
+		case sufficient >= 0 && !slices.Contains(otherVersions, c.Version()):
 			// The version of another pull request is never skipped, because its readers need a verdict.
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
@@ -90,8 +100,9 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 			c.Message = fmt.Sprintf("%s was not scanned, because %s is preferred.", nameCandidate(c), plan.Candidates[first[preferred]].Version())
 		case isSpare && len(plan.Due) > 0 && slices.Contains(first, plan.Due[0]):
 			// A spare candidate waits, because a pending verdict can make it needless.
-		case leader < 0 || !slices.Contains(plan.Due, order[leader]):
-			// While the leader is due, the candidates after it wait for the same reason.
+		case isLeaderDue:
+			// The candidates after the leader wait too, because its verdict usually makes them needless.
+		default:
 			plan.Due = append(plan.Due, i)
 		}
 	}
@@ -112,7 +123,7 @@ func (p *Plan) pick(indexes []int) []candorv1alpha1.Candidate {
 // addLaterReleases plans the releases beyond the scope. They are scanned one by one after all others, until one removes the exploits.
 func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) {
 	var worthScanning []int
-	place := 0
+	maintained := 0 // the number of releases so far whose series has not ended
 	for i, c := range p.Candidates {
 		if !isOnlyNamed(&u.Status, &c) || len(Pairs(c)) == 0 || IsFarOlder(c) {
 			continue
@@ -123,16 +134,16 @@ func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(c
 			p.Candidates[i] = SkipBeyondScope(c)
 		}
 		if hasEnded(&p.Candidates[i], p.Candidates) {
-			continue
+			continue // the advice names no series that has ended, so it must not use up one of the scans
 		}
 
-		place++
-		if needsVerdict && place <= maxLaterScans {
+		maintained++
+		if needsVerdict && maintained <= maxLaterScans {
 			worthScanning = append(worthScanning, i)
 		}
 	}
 
-	// Only an exploit is worth the pulls for a release that Candor cannot propose.
+	// Only an exploit is worth the pulls for a release that Candor cannot propose. Without a report about the running image, no scan helps.
 	endsSearch := func(c candorv1alpha1.Candidate) bool {
 		return removesExploits(u, &c) || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 	}
@@ -158,6 +169,7 @@ func removesExploits(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 	if !c.Verdict.IsGain() || mayKeepExploit(c) || !replacesImage(c, u.Spec.Image) {
 		return false
 	}
+	// The hashes cover the exploits that c removes, and those in the image that have a fix. If they are equal, the rest have no fix.
 	return c.RemovesAllFixable || c.Remaining.Exploited == 0 || c.Urgency.ExploitsHash == u.Spec.Urgency.ExploitsHash
 }
 
@@ -165,7 +177,7 @@ func removesExploits(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 // and the declined ones last. Candor's own that do not fit in the first MaxCandidates are spare, except for the newest release, which is
 // the most likely to have a recent fix.
 func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []int) {
-	var pinned, others, open, declined []int
+	var pinned, ofOthers, own, declined []int
 	for i := range status.Candidates {
 		switch c := &status.Candidates[i]; {
 		case len(Pairs(*c)) == 0, IsFarOlder(*c), isOnlyNamed(status, c):
@@ -173,29 +185,30 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []in
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
 		case slices.Contains(OtherVersions(status), c.Version()):
-			others = append(others, i)
-		case len(pinned)+len(open)+len(declined) >= MaxCandidates && !followsAll(c, status.Candidates[:i]):
+			ofOthers = append(ofOthers, i)
+		case len(pinned)+len(own)+len(declined) >= MaxCandidates && !followsAll(c, status.Candidates[:i]):
 			spare = append(spare, i)
 		case status.PullRequest.Declines(c):
 			declined = append(declined, i)
 		default:
-			open = append(open, i)
+			own = append(own, i)
 		}
 	}
-	return slices.Concat(pinned, others, open, declined), spare
+	return slices.Concat(pinned, ofOthers, own, declined), spare
 }
 
+// followsAll reports whether c is a higher version than each of the earlier candidates.
 func followsAll(c *candorv1alpha1.Candidate, earlier []candorv1alpha1.Candidate) bool {
 	return !slices.ContainsFunc(earlier, func(other candorv1alpha1.Candidate) bool { return !IsSmallerStep(&other, c) })
 }
 
-// isPreferred reports whether c is a confirmed update that is available no later than a spare candidate.
+// isPreferred reports whether c is a gain without unconfirmed removals, and reaches the minimum age no later than a spare candidate.
 func isPreferred(c, spare candorv1alpha1.Candidate) bool {
 	return c.Verdict.IsGain() && c.Unconfirmed == nil && !isYounger(c, spare)
 }
 
-// makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited
-// package that has no fix.
+// makesNeedless reports whether c leaves nothing to gain in the images that other replaces. An exploit that remains in c is
+// worth another scan even if it has no fix, because another version may have dropped the package.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
 	isBetter := c.Verdict == candorv1alpha1.VerdictBetter
 	leavesNothing := isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0
@@ -207,7 +220,7 @@ func makesFutile(c, other candorv1alpha1.Candidate) bool {
 	return c.Reason == candorv1alpha1.UnknownRunningScanFailed && replacedBy(other).IsSuperset(replacedBy(c))
 }
 
-// replacedBy returns the containers for the running images that c replaces.
+// replacedBy identifies the running images that c replaces, by the names that they have in a scan.
 func replacedBy(c candorv1alpha1.Candidate) sets.Set[string] {
 	containers := sets.New[string]()
 	for _, pair := range Pairs(c) {

@@ -39,7 +39,7 @@ func (p Platforms) Check(c candorv1alpha1.Candidate, images []ImagePlatforms) ca
 	c.PlatformsHash = Hash(p...)
 	for i, image := range images {
 		required := image.Running.Intersection(sets.New(p...))
-		if len(required) == 0 { // the image runs on a node that the list lacks
+		if len(required) == 0 { // the image runs on a node of an unlisted platform, so any of its platforms may be in use
 			required = image.Running
 		}
 		if missing := sets.List(required.Difference(image.Offered)); len(missing) > 0 {

@@ -39,7 +39,8 @@ func ProposalPriority(u *candorv1alpha1.ImageUpdate, now time.Time) Priority {
 	switch {
 	case offer == nil:
 		return PriorityRoutine
-	case offer.RemovesAllFixable && hasSameFixes(u): // the verdicts of earlier versions have no exploitedDate
+	case offer.RemovesAllFixable && hasSameFixes(u):
+		// The offer removes everything in u's own urgency. That can rank higher, because earlier versions stored no exploitedDate in a verdict.
 		return max(priorityOf(offer.Urgency, now), ScanPriority(u, now))
 	default:
 		return priorityOf(offer.Urgency, now)
@@ -62,6 +63,8 @@ func AwaitsFixForNewExploit(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	if offer == nil || mayKeepExploit(offer) {
 		return true
 	}
+	// hasSameFixes is false if the image's fixable vulnerabilities have changed since the scan. The hashes are equal if the offer removes
+	// exactly those exploits that have a fix now.
 	leavesNothing := offer.RemovesAllFixable && hasSameFixes(u)
 	return !leavesNothing && offer.Urgency.ExploitsHash != u.Spec.Urgency.ExploitsHash
 }

@@ -9,7 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Changes returns the images that a candidate replaces. A tag is a release with the running image and its companions.
+// Changes returns the images that a candidate replaces. For a tag, the running image comes first, followed by its companions.
 func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []candorv1alpha1.ImageChange {
 	if c.Chart != nil {
 		return c.Chart.Images
@@ -33,7 +33,8 @@ func KindOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.SearchKind {
 	return u.Status.RegistryCheck.Kind
 }
 
-// KeepVerdict returns the candidate from an earlier search with the chart from the latest one, which changes the same images.
+// KeepVerdict returns the candidate from an earlier search with the chart from the latest one, which changes the same images. The message
+// of a gain describes the chart, so it is written again.
 func KeepVerdict(earlier candorv1alpha1.Candidate, chart *candorv1alpha1.ChartUpdate) candorv1alpha1.Candidate {
 	earlier.Chart = chart
 	if earlier.Verdict.IsGain() {

@@ -45,6 +45,8 @@ func hashID(id string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:])[:hashLength]
 }
 
+// encodeRemovals returns the value for removedHashes, which is empty if the IDs do not fit. Candidates need the hashes, because their Top
+// lists are truncated. An ID that also remains is not removed.
 func encodeRemovals(d difference) string {
 	hashes := sets.New[string]()
 	for _, e := range d.removed {

@@ -14,8 +14,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
-// Git has too many ways to go back for Candor to recognize them all, so the cluster is the witness of a rollback. The Finding records it,
-// because an ImageUpdate ends with its image.
+// Git has too many ways to go back for Candor to recognize them all, so Candor detects a rollback in the cluster. The Finding records it,
+// because an ImageUpdate is deleted when its image stops running. From is the image that the workload has left.
 
 // maxRollbacks is the maximum length of an ImageUpdate's spec.rollbacks.
 const maxRollbacks = 16
@@ -63,7 +63,8 @@ func ApplyRollbacks(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.Imag
 	}
 }
 
-// FindRollback returns the rollback from one of c's images, or nil. If the tag stays, a user has rolled back only one of its builds.
+// FindRollback returns the rollback from one of c's images, or nil. A tag matches only if c changes it. If the tag stays,
+// the digest must match, because a user has rolled back only one of its builds.
 func FindRollback(
 	rollbacks []candorv1alpha1.WorkloadRollback, running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate,
 ) *candorv1alpha1.WorkloadRollback {

@@ -22,6 +22,7 @@ func ProviderOf(u *candorv1alpha1.ImageUpdate) string {
 	return cmp.Or(u.Spec.Provider, defaultProvider)
 }
 
+// storeProvider returns the value for spec.provider.
 func storeProvider(name string) string {
 	if name == defaultProvider {
 		return ""
@@ -35,7 +36,8 @@ func chooseProvider(selected []string, status *candorv1alpha1.SignalPolicyStatus
 	reporting := slices.DeleteFunc(slices.Clone(selected), func(name string) bool {
 		state := policy.StateOfReports(status, name)
 		lacksReports := state == "" || state == candorv1alpha1.ReportsNone
-		return lacksReports && !policy.PredatesReports(status) // an upgrade must not change the scanner for a moment
+		// A status from an earlier version lists no reports. All providers then count as reporting, so that an upgrade keeps the scanner.
+		return lacksReports && !policy.PredatesReports(status)
 	})
 	if name := provider.ScannerAmong(reporting); name != "" {
 		return name, true

@@ -16,6 +16,7 @@ func (t UpdateType) isWithin(scope candorv1alpha1.UpdateScope) bool {
 	return t != UpdateMajor
 }
 
+// isWithin reports whether a scope allows c. No scope allows a major update, or a chart version that skips a required minor version.
 func isWithin(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, scope candorv1alpha1.UpdateScope) bool {
 	skipsRequiredVersion := c.Chart != nil && c.Chart.Step == candorv1alpha1.ChartStepSkipsMinor
 	return !skipsRequiredVersion && distanceOf(u, c.Version()).isWithin(scope)

@@ -43,8 +43,8 @@ func hasEnded(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate
 	return hasSuccessor && latest.Sub(dates.CandidateTime.Time) > maxSeriesLag
 }
 
-// NextToDate returns the index of the candidate whose build date the advice needs next, or -1. That is the LaterRelease, and then the
-// newest release, which shows whether the publisher has moved on. A date costs pulls, so a recent LaterRelease needs no comparison.
+// NextToDate returns the index of the candidate whose build date the advice needs next, or -1. First, that is the LaterRelease. If its
+// build is old, the newest release follows, whose date shows whether the series has ended. Each date costs pulls, so no others are read.
 func NextToDate(u *candorv1alpha1.ImageUpdate, now time.Time) int {
 	later := LaterRelease(u)
 	if later == nil || !lacksScan(later) {
@@ -55,6 +55,7 @@ func NextToDate(u *candorv1alpha1.ImageUpdate, now time.Time) int {
 	if built := datesOf(later).CandidateTime; !built.IsZero() && now.Sub(built.Time) > maxSeriesLag {
 		next = findNewest(later, u.Status.Candidates)
 	}
+	// BuildDates is set once the registry has been read, even if the image states no date. A scan reads the dates too.
 	if next.BuildDates != nil || !lacksScan(next) {
 		return -1
 	}
@@ -98,7 +99,7 @@ func DropEndedSeries(status *candorv1alpha1.ImageUpdateStatus) bool {
 	return true
 }
 
-// listLastReleases returns the last release of each series in a result of listNewer.
+// listLastReleases returns the last release of each series in a result of listNewer, which is sorted from newest to oldest.
 func listLastReleases(newer []newerTag) []newerTag {
 	return slices.CompactFunc(slices.Clone(newer), func(a, b newerTag) bool { return slices.Equal(a.series, b.series) })
 }
@@ -122,8 +123,9 @@ func listNearSeries(last []newerTag) []newerTag {
 	return near[:min(len(near), maxNearSeries)]
 }
 
-// mayBeSmallerStep reports whether c is worth a scan because it can do as much as the best of the judged candidates, and stands for the
-// series before that one. A stable line often precedes the newest. An offer that has been announced stays anyway.
+// mayBeSmallerStep reports whether c is the last release of the series just before that of the best judged candidate. c is then worth a
+// scan, because it may do as much, and that series is often the stable one. No scan is needed if the best candidate is already the offer,
+// because an offer stays once users have been notified of it.
 func mayBeSmallerStep(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, judged []candorv1alpha1.Candidate) bool {
 	status := u.Status
 	status.Candidates = judged
@@ -136,6 +138,7 @@ func mayBeSmallerStep(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 	for _, other := range u.Status.Candidates {
 		tags = append(tags, other.Tag)
 	}
+	// last is sorted from newest to oldest, so last[i-1] is the series after c's.
 	last := listLastReleases(listNewer(u.Spec.Image, tags))
 	i := slices.IndexFunc(last, func(tag newerTag) bool { return tag.name == c.Tag })
 	return i > 0 && last[i].kind == UpdateMinor && isInSeries(u, best, last[i-1])

@@ -79,6 +79,8 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 		}
 		shared = append(shared, *ClusterSettingsOf(p, clusterNamespace))
 	}
+
+	// Either can be nil, and yieldsTo is false then. A SignalPolicy that disables fixes therefore keeps them disabled in its namespace.
 	team, platform := firstEnabled(own), firstEnabled(shared)
 	if len(own) == 0 || team.yieldsTo(platform) {
 		return platform
@@ -112,6 +114,7 @@ func secretName(reference *candorv1alpha1.SecretReference) string {
 	return ptr.Deref(reference, candorv1alpha1.SecretReference{}).Name
 }
 
+// firstEnabled returns the settings that take precedence, or nil if none has both a scanner and the mode PullRequest or Suggest.
 func firstEnabled(all []Settings) *Settings {
 	slices.SortFunc(all, func(a, b Settings) int { return cmp.Compare(a.Describe(), b.Describe()) })
 	for _, scanner := range rankScanners(all) {

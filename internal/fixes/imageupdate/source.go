@@ -19,6 +19,7 @@ var plainAddress = regexp.MustCompile(`^https://[A-Za-z\d][A-Za-z\d.-]*(:\d{1,5}
 // GitLab, the result is the repository itself, because a link to an issue would show the pull request to that issue's readers.
 func ParseSource(stated string) string {
 	address, _, _ := strings.Cut(strings.TrimSpace(stated), "#") // the official images on Docker Hub add a commit
+	// On GitLab, "/-/" starts a page within the repository.
 	address, _, _ = strings.Cut(address, "/-/")
 	address = strings.TrimSuffix(strings.TrimRight(address, "/"), ".git")
 	if len(address) > maxSource || !plainAddress.MatchString(address) {

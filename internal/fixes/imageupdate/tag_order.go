@@ -35,6 +35,7 @@ func listNewer(image candorv1alpha1.Artifact, tags []string) []newerTag {
 	}
 
 	var newer []newerTag
+	// A number after the dotted parts can select a runtime, as 22 does in 4.0.13-22. An update must then keep it.
 	hasVariantNumber := base.hasVariantNumber(related)
 	for tag, v := range related {
 		isOtherVariant := hasVariantNumber && v.numbers[base.dotted] != base.numbers[base.dotted]
@@ -66,6 +67,7 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 		names = append(names, tag.name)
 	}
 
+	// The loop goes from the newest series to the oldest, so nextMinor ends as the nearest one.
 	var patch, nextMinor, secondNewest string
 	for i, tag := range listLastReleases(within) {
 		if tag.kind == UpdatePatch {
@@ -139,6 +141,7 @@ func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha
 	if i := slices.IndexFunc(last, func(tag newerTag) bool { return tag.kind != UpdateMajor }); i >= 0 {
 		add(last[i])
 	}
+	// A stray old tag can have the highest number. The loop then continues, and skips the other series of that tag's major version.
 	for _, tag := range slices.CompactFunc(last, isSameLaterMajor) {
 		add(tag)
 		if known := FindVersion(u, tag.name); known == nil || !IsFarOlder(*known) {

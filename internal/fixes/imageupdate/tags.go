@@ -25,7 +25,7 @@ const (
 	MaxStored = MaxTags + MaxOtherVersions
 )
 
-// maxVariantDigits tells the version of a runtime, such as 22 or 312, from a date.
+// maxVariantDigits is the maximum length of a runtime's version in a tag, such as 22 or 312. A longer number is a build or a date.
 const maxVariantDigits = 3
 
 var (
@@ -128,7 +128,8 @@ func (v version) isNewerRelease(base version) bool {
 }
 
 // hasVariantNumber reports whether the number after v's dotted parts selects a variant, such as Node.js 22 in 4.0.13-22. Other versions
-// then have the same number. A counter can repeat too, but starts again for each version.
+// then have the same number. A build counter can repeat too, but it starts at 0 or 1 for each version, so such a tag rules out a variant.
+// others must have v's variant.
 func (v version) hasVariantNumber(others map[string]version) bool {
 	if !v.mayHaveVariantNumber || v.numbers[v.dotted] <= 1 {
 		return false
@@ -165,7 +166,7 @@ func IsFloating(image candorv1alpha1.Artifact) bool {
 	return image.Tag != "" && image.Digest != "" && !IsVersioned(image.Tag) && !buildID.MatchString(image.Tag)
 }
 
-// countFixedParts returns the number of dotted parts that a scope keeps.
+// countFixedParts returns the number of leading dotted parts that an update within a scope must not change.
 func (v version) countFixedParts(repository string, scope candorv1alpha1.UpdateScope) int {
 	since, isListed := patchesInSecondPart[path.Base(repository)]
 	hasNoMinor := isListed && v.numbers[0] >= since
@@ -203,6 +204,7 @@ func NewerVariant(image candorv1alpha1.Artifact, tags []string, scope candorv1al
 	}
 	candidates := sets.New(NewerTags(image, tags, scope)...)
 	fixedParts := base.countFixedParts(image.Repository, scope)
+	// A key orders the tags by their version, then by the numbers in the suffix, and then by their build.
 	newest, newestKey := "", base.numbers[:base.dotted]
 	for _, tag := range slices.Sorted(slices.Values(tags)) {
 		v, _ := parseVersion(tag)

@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// Unavailable returns c with the verdict for an image that the registry has answered with an HTTP status. That says nothing about the
+// Unavailable returns c with the verdict for an image that the registry has refused or lacks. The HTTP status says nothing about the
 // image, so the verdict lasts only until the next search.
 func Unavailable(c candorv1alpha1.Candidate, image candorv1alpha1.Artifact, status int) candorv1alpha1.Candidate {
 	verb := "refuses"
@@ -44,7 +44,7 @@ func RetryIfUnavailable(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 // WithoutInspection is like WithoutVerdict, but the registry must also serve c's images again before a scan.
 func WithoutInspection(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
-	c.PlatformsHash = ""
+	c.PlatformsHash = "" // without this hash, the controller reads the images from the registry again to check their platforms
 	return c
 }
 

@@ -29,6 +29,7 @@ func (c Comparison) withUnconfirmed() *findings.Report {
 	}
 
 	vanished := slices.DeleteFunc(slices.Clone(c.Baseline.Report.Entries), func(e findings.Entry) bool { return !isInSystem(e) })
+	// A rebuild explains the removals only if each of them had a fix, and the system has the same major version.
 	hadNoFix := slices.ContainsFunc(vanished, func(e findings.Entry) bool { return e.Fixed == "" })
 	hasOtherRelease := c.Report.OSMajor != c.Baseline.Report.OSMajor // this also works if the scanner omits the entries without a fix
 	if !hadNoFix && !hasOtherRelease {
@@ -50,7 +51,7 @@ func withoutIDs(entries, omitted []findings.Entry) []findings.Entry {
 	return slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return ids.Has(e.ID) })
 }
 
-// confirmedRemovals returns the counts by which candidates are compared.
+// confirmedRemovals returns c's removals without the unconfirmed ones. Candidates are compared by these counts.
 func confirmedRemovals(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
 	removed := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
 	unconfirmed := ptr.Deref(c.Unconfirmed, candorv1alpha1.VulnerabilitySet{})

@@ -89,7 +89,8 @@ func IsOtherMajor(u *candorv1alpha1.ImageUpdate, version string) bool {
 	return distanceOf(u, version) == UpdateMajor
 }
 
-// distanceOf compares only the number of a tag or chart version with the running one. It never returns UpdateDigest.
+// distanceOf compares only the number of a tag or chart version with the running one. It never returns UpdateDigest, and a
+// tag that is no newer release, such as the running tag, is UpdatePatch.
 func distanceOf(u *candorv1alpha1.ImageUpdate, version string) UpdateType {
 	if name, running := RunningChart(u); name != "" {
 		return compareSeries(seriesOfChart(running), seriesOfChart(version))
@@ -100,7 +101,8 @@ func distanceOf(u *candorv1alpha1.ImageUpdate, version string) UpdateType {
 	return UpdatePatch
 }
 
-// typeOfChange calls no change a patch whose size is unknown, because teams review patches least.
+// typeOfChange returns the type of one image's update. A change between tags without an order is Minor, because its size is unknown, and
+// teams review patches least.
 func typeOfChange(change candorv1alpha1.ImageChange) UpdateType {
 	from := seriesOfImage(change.From)
 	to := seriesOfImage(change.To)

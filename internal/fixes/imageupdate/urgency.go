@@ -27,7 +27,8 @@ func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 			proposed.Add(urgency.Entry{IsExploited: v.Exploited, IsFixable: true, Rank: findings.RankOf(v.Severity)})
 		}
 	}
-	// Deadlines pass and scores rise without another scan.
+	// Deadlines pass and scores rise without another scan, so the proposal's stored urgency can be too low. If the proposal still removes
+	// all that has a fix, the image's current urgency applies instead. Compare is negative if scan is more urgent.
 	if scan := ScanUrgency(u); p.RemovesAllFixable && !IsBeingScanned(u) && hasSameFixes(u) && scan.Compare(proposed) < 0 {
 		return scan
 	}
@@ -37,7 +38,8 @@ func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 // ScanUrgency returns the urgency of the vulnerabilities in u's image that have a fix.
 func ScanUrgency(u *candorv1alpha1.ImageUpdate) urgency.Group { return groupOf(u, u.Spec.Urgency) }
 
-// storeUrgency returns the urgency of entries that an update removes, or that have a fix. Each ID counts once.
+// storeUrgency returns the urgency of entries that an update removes, or that have a fix, so all of them count as fixable. Each ID counts
+// once, with its most urgent entry.
 func storeUrgency(entries []findings.Entry, overdue sets.Set[string]) candorv1alpha1.Urgency {
 	byID := map[string]urgency.Entry{}
 	for _, entry := range entries {
@@ -73,7 +75,8 @@ func storeUrgency(entries []findings.Entry, overdue sets.Set[string]) candorv1al
 	return stored
 }
 
-// OverdueKeys returns the history.Key of each unsuppressed ID whose deadline has passed. f must not come from the cache.
+// OverdueKeys returns the history.Key of each unsuppressed ID whose deadline has passed. f must not come from the cache,
+// which omits the history.
 func OverdueKeys(f *candorv1alpha1.Finding, now time.Time) sets.Set[string] {
 	keys := sets.New[string]()
 	for _, item := range history.OpenEntries(f.Spec.History) {

@@ -60,10 +60,13 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 // image adds a serious one, or if all together add too many, the sum over all images decides between a trade-off and a rejection.
 func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
+
+	// sum covers all images, and own only that of the ImageUpdate. confirmed is like sum, but without the unconfirmed removals.
 	var sum, own, confirmed difference
 	var seriousImage int
 	var filter policy.Filter
 	overdue := sets.New[string]()
+	// An image in which the scanner finds nothing is omitted, unless that leaves none. The verdict is then Unknown.
 	hasReadImage := slices.ContainsFunc(comparisons, func(c Comparison) bool { return !c.isUnread() })
 	for i, comparison := range comparisons {
 		if hasReadImage && comparison.isUnread() {
@@ -130,6 +133,7 @@ func (d *difference) weigh(filter policy.Filter) candorv1alpha1.Verdict {
 	case d.serious == nil && isBalanced:
 		return candorv1alpha1.VerdictBetter
 	case d.serious == nil, isClearGain(removed, added):
+		// A person decides if the HIGH and CRITICAL additions outnumber such removals, or if a clear gain outweighs a serious addition.
 		return candorv1alpha1.VerdictTradeOff
 	default:
 		return candorv1alpha1.VerdictRejected
@@ -150,6 +154,7 @@ func countSevere(set *candorv1alpha1.VulnerabilitySet) int32 {
 // MayBeLopsided reports whether a version before 0.8.0 has found c Better, although it may add more HIGH or CRITICAL vulnerabilities than it
 // removes. Only another scan can decide that: the stored counts lack the unselected removals, and the policy's rating of unrated entries.
 func MayBeLopsided(c candorv1alpha1.Candidate) bool {
+	// Versions before 0.8.0 stored neither of these fields.
 	isEarlier := c.RemovedHashes == "" && c.BuildDates == nil
 	if !isEarlier || c.Verdict != candorv1alpha1.VerdictBetter || c.Removed == nil || c.Added == nil {
 		return false
@@ -177,8 +182,8 @@ func isClearGain(removed, added *candorv1alpha1.VulnerabilitySet) bool {
 	}
 }
 
-// Reweigh returns a candidate that was rejected for an addition, with the verdict that its stored counts support. They do not show how the
-// policy rates a vulnerability without a severity, so an added one counts as CRITICAL.
+// Reweigh returns a candidate that a version without trade-offs has rejected for an addition, with the verdict that its stored counts
+// support. They do not show how the policy rates a vulnerability without a severity, so an added one counts as CRITICAL.
 func Reweigh(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	added := *c.Added
 	added.BySeverity.Critical += added.BySeverity.Unknown
@@ -249,6 +254,7 @@ func (b Baseline) compare(report *findings.Report) difference {
 		case isKnown && !isRatedHigher(e, known):
 			// The running image has it too, so it is no addition.
 		case b.Accepted.Has(id) && e.Exploit == nil:
+			// A Suppression excuses an addition, but never an exploited one.
 			d.accepted = append(d.accepted, e)
 		default:
 			d.added = append(d.added, e)
