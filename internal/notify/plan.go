@@ -25,7 +25,7 @@ type Plan struct {
 	// Wait is the time until the next check.
 	Wait time.Duration
 
-	// judged holds the Findings whose state the plan records.
+	// judged holds the Findings whose record the plan replaces, with or without a message. addDecreases must not overwrite those records.
 	judged []types.UID
 }
 
@@ -48,6 +48,7 @@ func (p *Plan) store(now time.Time, events ...pendingEvent) {
 	p.markJudged(events)
 }
 
+// markJudged omits the events about Suppressions, which are stored under a key of their own and leave the Finding's record as it is.
 func (p *Plan) markJudged(events []pendingEvent) {
 	for _, e := range events {
 		if !e.isAboutSuppressions() {
@@ -66,7 +67,7 @@ func (p *Plan) waits(delay time.Duration) bool {
 	return delay > 0
 }
 
-// checkAfterDelivery allows for Findings that change during the delivery.
+// checkAfterDelivery schedules an early check if the plan sends or stores anything, because Findings can change in the meantime.
 func (p *Plan) checkAfterDelivery() {
 	if len(p.Messages) > 0 || len(p.States) > 0 {
 		p.checkWithin(quietPeriod)

@@ -19,7 +19,8 @@ type position struct {
 	time time.Time
 	// start is the time of the sink's summary or of the Finding's last change of owner. The sink knows no ID that had left by then.
 	start time.Time
-	// pendingExploits lists exploited IDs that the sink has not received. Earlier versions recorded no time for those.
+	// pendingExploits lists the IDs of a pending Exploited event. Earlier versions stored no time at which an ID became exploited, so only
+	// this list shows that such an exploit is news.
 	pendingExploits []string
 }
 
@@ -51,15 +52,17 @@ func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) 
 	return item.ClosedTime.After(p.time)
 }
 
-// notifiedView returns the view of an item that the sink has received, or the zero view. An ID that has returned within 7 days counts as
-// received.
+// notifiedView returns the view of an item that the sink has received, or the zero view if the ID would be news to the sink.
 func (v viewer) notifiedView(item history.Item, p position) view {
+	// An ID that a recreated workload has inherited has only an OpenedTime.
 	appeared := later(item.AppearanceTime(), item.OpenedTime.Time)
 	if item.AbsenceStart().After(p.start) {
+		// The ID has returned within 7 days, and the sink can know it from before that absence, so the return is no new appearance.
 		appeared = item.FirstSeenTime.Time
 	}
 	hadLeft := !item.IsPresent(v.now) && item.ClosedTime.Time.Before(p.start)
-	if p.isNew || hadLeft || appeared.After(p.time) || item.SuppressionTime.After(p.time) {
+	hasSuppressionChanged := item.SuppressionTime.After(p.time) // the ID was hidden at the position, or is hidden now
+	if p.isNew || hadLeft || appeared.After(p.time) || hasSuppressionChanged {
 		return view{}
 	}
 	if notified := v.atPosition(item, p); notified.isSelected {
@@ -68,7 +71,7 @@ func (v viewer) notifiedView(item history.Item, p position) view {
 	return view{}
 }
 
-// atPosition is like at for a sink's position.
+// atPosition returns the view that an item had at a sink's position, whether or not the item was present then.
 func (v viewer) atPosition(item history.Item, p position) view {
 	earlier := v.at(item, p.time)
 	if item.ExploitedTime.IsZero() && slices.Contains(p.pendingExploits, item.ID) {

@@ -57,7 +57,7 @@ func (g programPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 }
 
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
-// list. Created and Resolved remain, with a mark.
+// list. A program tracks each Finding, so it still receives Created and Resolved, and their Inherited field marks them as routine.
 func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
 	if !e.isAboutInheritedState() {
 		return e
@@ -67,7 +67,8 @@ func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.
 	case e.Type == candorv1alpha1.EventResolved:
 		e.Inherited = isInheritedAndGone(e.source)
 	case e.known.isNew() && e.Type == candorv1alpha1.EventCreated:
-		e.current.deadline = g.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
+		// Created records only the deadline that the sink already knows, so one that has passed since the last run gets its own event.
+		e.current.deadline = g.inheritedState(e.source, list).deadline
 		e = g.withKnownState(e, e.known)
 		e.Inherited = true
 	case e.known.isNew():
@@ -82,12 +83,13 @@ func (g programPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if !g.receivesDigests() || p.waits(g.digestDelay()) {
 		return
 	}
-	if g.isFailing() && len(p.Messages) > 0 { // the message after an outage has all changes
+	if g.isFailing() && len(p.Messages) > 0 {
+		// The messages after an outage have all changes, so the delivery of the first one counts as the digest.
 		p.Messages[0].receipt.LastDigestTime = metav1.NewTime(g.now)
 		return
 	}
 	since := g.status.LastDigestTime.Time
-	if entries, isComplete := g.countEntries(list, since); isComplete {
+	if entries, isComplete := g.countEntries(list, since); isComplete { // otherwise, the next check retries the unread Findings
 		m := g.newDigestMessage()
 		m.Digest = g.buildDigest(list, since)
 		m.Digest.Entries = entries

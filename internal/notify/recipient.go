@@ -20,7 +20,7 @@ import (
 type recipient struct {
 	Target
 	status candorv1alpha1.SinkStatus
-	// key and formerKey are the sink's keys in status.notifiedStates.
+	// key is the sink's key in status.notifiedStates. formerKey is the key of earlier versions, which is only read.
 	key, formerKey string
 	// summarized is the time up to which the sink's summary stands for all changes. The summary is sent after a quiet period, and might not
 	// include the changes since that period began.
@@ -28,7 +28,7 @@ type recipient struct {
 	// digested is set if the sink's last digest stands for all changes up to this time.
 	digested time.Time
 	now      time.Time
-	// acceptsNewEvents is false for a program, which may reject an event that it does not list.
+	// acceptsNewEvents is true for chat. A program may reject a type of event that was added after it was written, so it must list that type.
 	acceptsNewEvents bool
 }
 
@@ -49,7 +49,7 @@ func (r *recipient) selects(f *candorv1alpha1.Finding) bool {
 	return r.selectsOwner(f.Owner()) && r.selectsProvider(f)
 }
 
-// selectsProvider reports whether the SignalPolicy selects f's provider. It returns false if f is not managed.
+// selectsProvider reports whether the SignalPolicy selects f's provider. It returns false for a Finding that Candor does not manage.
 func (r *recipient) selectsProvider(f *candorv1alpha1.Finding) bool {
 	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
 	isManaged := verified == nil || verified.Reason != candorv1alpha1.ReasonNotManaged
@@ -72,16 +72,18 @@ func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
 // sinkMinRank returns findings.Unknown if the sink has no minimum severity of its own.
 func (r *recipient) sinkMinRank() findings.Rank { return findings.RankOf(string(r.Sink.MinSeverity)) }
 
-// minExploitedRank is like minRank for a Finding with known exploits.
+// minExploitedRank is like minRank for a Finding with known exploits. The policy's exploitedMinSeverity can only lower its minimum.
 func (r *recipient) minExploitedRank() findings.Rank {
 	ordinary := policy.MinRank(r.Policy)
 	exploited := cmp.Or(findings.RankOf(string(r.Policy.Spec.ExploitedMinSeverity)), ordinary)
 	return cmp.Or(r.sinkMinRank(), min(ordinary, exploited))
 }
 
+// subscribesTo reports whether the sink receives a type of event. A sink that lists no events receives the default ones.
 func (r *recipient) subscribesTo(event candorv1alpha1.EventType) bool {
 	switch {
 	case event == candorv1alpha1.EventSuppressed && !policy.IsCluster(r.Policy):
+		// The event reports a team's own Suppressions, so it is only for those who watch the whole cluster.
 		return false
 	case len(r.Sink.Events) > 0:
 		return slices.Contains(r.Sink.Events, event)

@@ -14,8 +14,12 @@ import (
 //
 //	STATE[;entries=TIME][;deferred=TIME[/TIME]]
 //
-// STATE has the fields of a state, separated by slashes and without trailing empty ones. Examples are "HIGH/0", "Resolved/0", "Suppressed"
-// and "HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!". Idempotency keys hash this text, so it must not change.
+// STATE is status/recurrences/suppressionEnd/exploited/deadline/lastDecrease, without trailing empty fields. Examples are "HIGH/0",
+// "Resolved/0", "Suppressed" and "HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!", where "!" marks the deadline as overdue. Idempotency
+// keys hash this text, so it must not change.
+//
+// The first TIME after "deferred=" is the time of the deferral. The second is the sink's position before it, and is missing if the Finding
+// was new to the sink.
 const (
 	statusResolved   = "Resolved"
 	statusSuppressed = "Suppressed"
@@ -33,8 +37,8 @@ type record struct {
 	deferral    deferral
 }
 
-// deferral records that a Finding has changes for a chat sink's next daily message. It ends with that message, which therefore writes no
-// Finding.
+// deferral records that a Finding has changes for a chat sink's next daily message. A deferral that is older than the last daily message is
+// ignored, so that message need not write to any Finding.
 type deferral struct {
 	// notified is the sink's position before these changes.
 	notified position
@@ -95,11 +99,13 @@ func StateOf(s *candorv1alpha1.FindingStatus) candorv1alpha1.NotifiedState {
 
 func previousStateOf(f *candorv1alpha1.Finding) state { return parseState(f.Status.PreviousState) }
 
-// suppressedPosition is like position for the IDs that Suppressions hide in a Finding.
+// suppressedPosition is the point up to which a sink has received the Suppressed events about a Finding. It is stored as ENTRIES/RULES,
+// under a key of its own in status.notifiedStates.
 type suppressedPosition struct {
 	// entries is a time in the Finding's history.
 	entries time.Time
-	// rules is the creation time of a Suppression. One that matches only IDs that are already hidden leaves no trace in the history.
+	// rules is the creation time of the newest Suppression. It is needed because a Suppression that matches only IDs that are already hidden
+	// leaves no trace in the history.
 	rules time.Time
 }
 

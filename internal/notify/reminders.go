@@ -21,9 +21,10 @@ type digestFacts struct {
 	followUps    []followUp
 }
 
-// isDigestNeeded is false on a day on which a digest would only repeat the last one.
+// isDigestNeeded is false on a day on which a digest would only repeat the last one, unless a reminder is due.
 func (c chatPlanner) isDigestNeeded(facts digestFacts) bool {
 	hasOtherConcerns := facts.concernsHash != c.status.ConcernsHash && !c.predatesReminders()
+	// An urgent follow-up is the fix for a new exploit that waits for a person, which is repeated every day.
 	isUrgent := slices.ContainsFunc(facts.followUps, func(f followUp) bool { return f.isUrgent })
 	if facts.hasChanges || hasOtherConcerns || isUrgent {
 		return true
@@ -34,12 +35,14 @@ func (c chatPlanner) isDigestNeeded(facts digestFacts) bool {
 	return needsReminder && timeRemaining(c.lastOverviewTime().Time, reminderIntervals*c.DigestInterval, c.now) == 0
 }
 
-// predatesReminders reports whether a version without reminders has handled the sink's last digest. That version sent the concerns and
-// the waiting steps every day, so they count as received.
+// predatesReminders reports whether a version without reminders has handled the sink's last digest, which shows in a digest after the
+// summary without a lastOverviewTime. That version sent the concerns and the waiting steps every day, so they count as received.
 func (c chatPlanner) predatesReminders() bool {
 	return c.status.LastOverviewTime.IsZero() && c.status.LastDigestTime.After(c.status.SummaryTime.Time)
 }
 
+// lastOverviewTime returns the time when the sink last received a summary or a digest. LastDigestTime also advances when a digest is
+// skipped, so it is only the substitute for a status from before reminders.
 func (c chatPlanner) lastOverviewTime() metav1.Time {
 	if c.status.LastOverviewTime.IsZero() {
 		return c.status.LastDigestTime

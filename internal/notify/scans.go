@@ -36,7 +36,8 @@ type Scanner interface {
 	Containers() ([]coverage.Container, bool)
 }
 
-// firstScanDelay returns the time to wait for a scanner's first pass. Otherwise, the backlog would be announced as new, image by image.
+// firstScanDelay returns the time for which a chat sink's summary waits for a scanner's first pass. Otherwise, the backlog would be
+// announced as new, image by image.
 func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duration {
 	if c.Scanner == nil {
 		return 0
@@ -46,6 +47,7 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 	}
 	own, all := c.Scanner.CountReports()
 	start := c.waitStart()
+	// A report that is older than maxFirstScan shows that the first pass is over.
 	isOld := func(s coverage.Scans) bool {
 		return s.Current+s.Outdated > 0 && timeRemaining(s.Earliest, maxFirstScan, c.now) == 0
 	}
@@ -63,15 +65,18 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 		// The first pass is long over, has stalled, or has had its time.
 		return 0
 	case unsettled > 0:
+		// Reports or Findings have changed within the quiet period.
 		return unsettled
 	case c.awaitsFirstReports():
+		// Nothing is changing, but some containers still lack a report.
 		return min(patience, time.Minute)
 	default:
 		return 0
 	}
 }
 
-// waitStart returns the time since which both the sink and the providers have been there.
+// waitStart returns the time since which both the sink and the providers have been there. For the sink, that is the time of its greeting,
+// so the wait has not begun until the sink has accepted one.
 func (c chatPlanner) waitStart() time.Time {
 	available := meta.FindStatusCondition(c.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
 	if c.status.GreetingTime.IsZero() || available == nil {
@@ -80,10 +85,12 @@ func (c chatPlanner) waitStart() time.Time {
 	return later(c.status.GreetingTime.Time, available.LastTransitionTime.Time)
 }
 
+// awaitsFirstReports reports whether a running container may still get its first report. An outdated report counts as none, because it can
+// be that of another workload.
 func (c chatPlanner) awaitsFirstReports() bool {
 	containers, isListed := c.Scanner.Containers()
 	return !isListed || slices.ContainsFunc(containers, func(container coverage.Container) bool {
-		return container.Cause == coverage.NeverScanned || container.Cause == coverage.ReportOutdated // as another workload's report can be
+		return container.Cause == coverage.NeverScanned || container.Cause == coverage.ReportOutdated
 	})
 }
 
@@ -109,7 +116,7 @@ func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans
 	if c.Scanner == nil {
 		return sinkformat.Scans{}
 	}
-	if own, _ := c.Scanner.CountReports(); own.Current == 0 && own.Outdated > 0 {
+	if own, _ := c.Scanner.CountReports(); own.Current == 0 && own.Outdated > 0 { // the scanner has stopped
 		return sinkformat.Scans{StoppedTime: own.Latest}
 	}
 	namespaces, accepted := sets.New[string](), sets.New[findings.Identity]()
@@ -127,15 +134,15 @@ func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans
 		switch {
 		case SelectsByOwner(&c.Sink) && !namespaces.Has(container.Namespace):
 			continue
-		case container.Cause == "":
+		case container.Cause == "": // a cause is the reason why a container has no current report
 			scans.Scanned++
-		case accepted.Has(container.Identity(coverage.Provider)):
+		case accepted.Has(container.Identity(coverage.Provider)): // the Finding about the missing scan is suppressed
 			scans.Accepted++
 		default:
 			causes[container.Cause]++
 		}
 		scans.Containers++
-		if causes[container.Cause] > causes[scans.Cause] {
+		if causes[container.Cause] > causes[scans.Cause] { // the message names only the most frequent cause
 			scans.Cause = container.Cause
 		}
 	}

@@ -39,6 +39,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 	}
 	status := candorv1alpha1.SinkStatus{Name: sink}
 	if isUnedited := p.Generation == 1; isUnedited {
+		// The sink is as old as its policy. If that was recreated, the summary must not replace the changes to older Findings since then.
 		status.StartTime = p.CreationTimestamp
 	}
 	return status
@@ -61,7 +62,8 @@ func formerStateKey(p *candorv1alpha1.SignalPolicy, sink string) string {
 	return StateKey(p, sink)
 }
 
-// findStateKey returns the key that holds a sink's state in f, and reports whether there is one.
+// findStateKey returns the key that holds a sink's state in f, and reports whether there is one. The former key counts only until the
+// current one is stored.
 func findStateKey(f *candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy, sink string) (string, bool) {
 	key := StateKey(p, sink)
 	_, exists := f.Status.NotifiedStates[key]
@@ -86,6 +88,7 @@ func StateKeysToRemove(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1
 			if !SelectsOwner(&policies[i], &sink, f.Owner()) {
 				continue
 			}
+			// The former key of the sink that is being stored is not kept, because own replaces it.
 			if key, _ := findStateKey(f, &policies[i], sink.Name); removed.Has(key) && StateKey(&policies[i], sink.Name) != own {
 				removed.Delete(key)
 				kept = append(kept, key)
@@ -96,6 +99,7 @@ func StateKeysToRemove(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1
 			}
 		}
 	}
+	// The keys of a ClusterSignalPolicy's sinks are hashes, which have no slash.
 	isNamespaced := func(key string) bool { return strings.Contains(key, "/") }
 	if i := slices.IndexFunc(kept, isNamespaced); i >= 0 && len(kept) >= maxNotifiedStates && !isNamespaced(own) {
 		removed.Insert(kept[i])

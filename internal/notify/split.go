@@ -14,33 +14,42 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// division is a message that is sent in two parts.
+// This file is for a message that a sink has rejected, as Discord does with one of over 2,000 characters. The notification controller then
+// calls Split and sends the parts, which it splits again if they are rejected too. A single bad event therefore cannot block the others.
+
+// division is shared by the two parts of a message. A part starts as Message{Message: m.Message}, which copies the content, but nothing
+// that a delivery records. The receipt stays with the whole, and each pending event is in either one part or the whole.
 type division struct {
-	// whole has the records that need both parts.
-	whole     Message
+	// whole is recorded once the sink has accepted both parts.
+	whole Message
+	// remaining is the number of parts that the sink has yet to accept.
 	remaining int
 }
 
-// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news, the steps or the image updates.
-// If one long step is left, the result is its short form. Split returns nil if m can be neither divided nor shortened.
+// Split returns two parts to send instead of m. It separates m's overview from the rest. Without an overview, it halves the events, or else
+// the lines, the steps or the image updates. If one long step is left, the result is its short form. Split returns nil if m can be neither
+// divided nor shortened.
 func (m Message) Split() []Message {
 	var first, second Message
 	switch {
 	case m.Overview != nil && len(m.Steps)+len(m.News)+len(m.Events) > 0:
 		first, second = m.splitOverview()
-		m.pending = nil
-		m.receipt.Announcements = nil // a summary is recorded even if the sink rejects its parts
-	case len(m.Events) > 1 && len(m.Steps) > 0: // a message about events prints no steps
+		m.pending = nil // the second part records the events
+		// A summary is recorded even if the sink rejects its parts, so it must not claim that the sink has read about its exploits.
+		m.receipt.Announcements = nil
+	case len(m.Events) > 1 && len(m.Steps) > 0:
+		// Halving the events would turn a digest into messages about events, which print no steps. All steps therefore move out first.
 		first, second = m.splitSteps(0)
-		m.pending = nil
+		m.pending = nil // the first part records the events
 	case len(m.Events) > 1:
 		first, second = m.splitEvents()
-		m.pending = nil // each part has all news about its Findings
+		m.pending = nil // each part has all lines about its Findings, so it records their events
 	case len(m.News) > 1:
+		// At most one event is left. Its lines can be in both parts, so the whole records it.
 		first, second = m.splitLines()
 	case len(m.Steps) > 1:
 		first, second = m.splitSteps(len(m.Steps) / 2)
-		m.pending = nil
+		m.pending = nil // the first part records the events
 	case len(m.Updates) > 1:
 		first, second = m.splitUpdates()
 	case m.CanShorten():
@@ -50,7 +59,7 @@ func (m Message) Split() []Message {
 	default:
 		return nil
 	}
-	m.announcing = announcing{} // each part records its own lines
+	m.announcing = announcing{} // each part records its own lines as announcements, so the whole must not repeat them
 	first.division = &division{whole: m, remaining: 2}
 	second.division = first.division
 	return []Message{first, second}
@@ -64,6 +73,8 @@ func (m Message) splitEvents() (first, second Message) {
 	return first, second
 }
 
+// splitOverview leaves only the overview in the first part, which keeps m's idempotency key. The second part needs another key, or the sink
+// could drop it as a duplicate.
 func (m Message) splitOverview() (first, second Message) {
 	first, second = Message{Message: m.Message}, Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
 	first.Steps, first.News, first.Events = nil, nil, nil
@@ -91,13 +102,13 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 func (m Message) splitSteps(middle int) (first, second Message) {
 	first = Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
 	first.Steps = m.Steps[:middle]
-	first.PostponedSteps = 0
+	first.PostponedSteps = 0 // only the last part says how many steps are left to the next daily message
 	first.Key = hash(m.Key, "first steps")
 
 	second = Message{Message: m.Message}
 	second.News, second.Events = nil, nil
 	second.Steps = m.Steps[middle:]
-	second.EarlierSteps += middle
+	second.EarlierSteps += middle // the numbers of the steps continue from the first part
 	second.Key = hash(m.Key, "later steps")
 	return first, second
 }
@@ -105,9 +116,10 @@ func (m Message) splitSteps(middle int) (first, second Message) {
 // splitUpdates keeps the updates of one pull request together if it can, so that only one part has the link.
 func (m Message) splitUpdates() (first, second Message) {
 	groups := groupUpdates(m.Updates, func(u sinkformat.Update) string {
+		// An update without a pull request is grouped with those that propose the same version.
 		return cmp.Or(u.LinkKey, u.Step.PullRequest, ProposalKey(u.Proposal))
 	})
-	if len(groups) == 1 {
+	if len(groups) == 1 { // one pull request alone is too long, so its updates are divided after all
 		groups = slices.Collect(slices.Chunk(m.Updates, 1))
 	}
 
@@ -122,8 +134,8 @@ func (m Message) withUpdates(updates []sinkformat.Update) Message {
 	return part
 }
 
-// Finish is called once for a message that the sink has accepted. It returns the messages to record: m, and each message whose last
-// missing part it was.
+// Finish is called once for a message that the sink has accepted. It returns the messages to record: m, and each message whose last missing
+// part it was. There can be several, because a whole can itself be a part.
 func (m Message) Finish() []Message {
 	if m.division == nil {
 		return []Message{m}
@@ -135,10 +147,13 @@ func (m Message) Finish() []Message {
 	return append(m.division.whole.Finish(), m)
 }
 
-// IsChatPart reports whether m is a part of a chat message. If another part fails, its content can be due again.
+// IsChatPart reports whether m is a part of a chat message. If another part fails, the whole can be planned again, so the controller
+// remembers the accepted parts in order not to show them to people twice.
 func (m Message) IsChatPart() bool { return m.division != nil && sinkformat.FormatOf(m.Sink).IsChat }
 
-// IsDispensable reports whether no Finding waits for m, as with a summary or a digest. A sink must accept its first message.
+// IsDispensable reports whether the controller may record m although the sink has rejected it and it cannot be split. That holds if no
+// Finding or ImageUpdate waits for m or its whole, as with a summary or a digest. A sink's first message is never dispensable, because it
+// is the test of whether the sink works.
 func (m Message) IsDispensable() bool {
 	if len(m.pending) > 0 || len(m.Updates) > 0 || m.isFirst {
 		return false
@@ -146,7 +161,8 @@ func (m Message) IsDispensable() bool {
 	return m.division == nil || m.division.whole.IsDispensable()
 }
 
-// splitNews divides the lines between two halves of a message. The second half gets the workloads of its events.
+// splitNews divides the lines between two halves of a message. The second half gets the workloads of its events, and the first half the
+// others, so a line can be in both.
 func splitNews(lines []sinkformat.NewsLine, secondEvents []sinkformat.Event) (first, second []sinkformat.NewsLine) {
 	uids := sets.New[types.UID]()
 	for _, e := range secondEvents {

@@ -54,6 +54,7 @@ func (d dueDate) isAfter(other dueDate) bool {
 // stateOf returns the state of a Finding. The Stale and OutOfPolicy outcomes do not change the state, because the problem may still be
 // present.
 func stateOf(s *candorv1alpha1.FindingStatus) state {
+	// PreviousOutcome is set only while a Finding is OutOfPolicy, or is Stale after it was resolved. It is the outcome from before.
 	outcome := s.VerificationOutcome
 	if outcome == candorv1alpha1.OutcomeOutOfPolicy || s.PreviousOutcome != "" {
 		outcome = s.PreviousOutcome
@@ -61,7 +62,7 @@ func stateOf(s *candorv1alpha1.FindingStatus) state {
 	condition := meta.FindStatusCondition(s.Conditions, candorv1alpha1.ConditionSuppressed)
 	current := state{status: string(s.Severity), recurrences: strconv.Itoa(int(s.TimesRecurred)), exploited: s.ExploitedDate}
 	switch {
-	case outcome == "":
+	case outcome == "": // the Finding has not been verified yet
 		return state{}
 	case verify.HasEnded(outcome):
 		return state{status: statusResolved, recurrences: current.recurrences}
@@ -97,7 +98,8 @@ func (s state) severity() candorv1alpha1.Severity {
 
 func allEvents(candorv1alpha1.EventType) bool { return true }
 
-// eventSince is like eventBetween for f's current state. A Finding that was resolved is new again if none of its entries has returned.
+// eventSince is like eventBetween for f's current state. A resolved Finding that reopens with only other entries is a new problem, so it
+// causes Created instead of Recurred.
 func eventSince(known state, f *candorv1alpha1.Finding, isSubscribed func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	current := stateOf(&f.Status)
 	if h := f.Spec.History; h != nil && h.ReopenedAsNew && known.isResolved() && current.isOpen() {
@@ -105,7 +107,7 @@ func eventSince(known state, f *candorv1alpha1.Finding, isSubscribed func(candor
 	}
 	endedSuppressed := current.isResolved() && previousStateOf(f) == suppressedState
 	if endedSuppressed && known.isResolved() && known != unconfirmedRecurrence {
-		return "" // the sink was not notified that the Finding was back
+		return "" // the Finding was suppressed when it came back, so the sink received no recurrence that needs an end
 	}
 	return eventBetween(known, current, isSubscribed)
 }
@@ -116,6 +118,8 @@ func eventBetween(known, current state, isSubscribed func(candorv1alpha1.EventTy
 	wasOpen, isOpen := known.isOpen(), current.isOpen()
 	hasRecurred := current.recurrences != known.recurrences
 	if !isOpen {
+		// Of the changes to a state that is not open, only Resolved is an event here. If the Finding recurred and ended again between two
+		// deliveries, only the count shows it.
 		cameAndWent := known.status == statusResolved && hasRecurred
 		hadProblem := wasOpen || cameAndWent
 		if current.isResolved() && hadProblem && isSubscribed(candorv1alpha1.EventResolved) {
@@ -125,10 +129,12 @@ func eventBetween(known, current state, isSubscribed func(candorv1alpha1.EventTy
 	}
 
 	wentAndCame := wasOpen && hasRecurred
+	// A sink that subscribes to Exploited but not to Recurred must still learn that an exploited problem is back.
 	isExploitBack := current.exploited != "" && hasRecurred
 	isOverdueForLaterDeadline := current.isOverdue() && current.deadline.isAfter(known.deadline)
 	hasBecomeOverdue := current.isOverdue() && !known.isOverdue()
 
+	// The most important event comes first. The later ones also apply to a new Finding, for a sink that does not subscribe to Created.
 	for _, change := range []struct {
 		event       candorv1alpha1.EventType
 		hasHappened bool

@@ -13,11 +13,13 @@ import (
 )
 
 // Only this file reads and writes status.sinks[].notifiedSteps. The value is a list of SUBJECT:STATE, separated by spaces, latest first.
+// A daily message compares these records with the current steps, and lists the steps whose state differs.
 const (
 	subjectLength, stateLength = 8, 5
 	// maxStepRecords keeps the records of 100 sinks well below the size limit of a resource.
 	maxStepRecords = 256
-	// stateUnknown differs from every state.
+	// stateUnknown differs from every state, so the next daily message lists the step. It is for a withdrawal that did not fit into a
+	// message.
 	stateUnknown = "?"
 )
 
@@ -42,8 +44,8 @@ func subjectOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) strin
 	}
 }
 
-// listSubjects returns the subjects whose records are still needed. They include the steps that wait for Candor, so that a step is no
-// change when it returns from a repeated scan.
+// listSubjects returns the subjects whose records are still needed. They include all candidates, and not only the offer, so that a step
+// does not count as changed when its version is offered again after a repeated scan.
 func (r *recipient) listSubjects() sets.Set[string] {
 	subjects := sets.New[string]()
 	for i := range r.Updates {
@@ -80,7 +82,7 @@ func parseStepRecords(stored string) stepRecords {
 // recordSteps returns the stored value with the steps that m delivers. If the list is full, the oldest records are dropped.
 func (m Message) recordSteps(stored string) string {
 	earlier := parseStepRecords(stored)
-	if m.liveSubjects != nil {
+	if m.liveSubjects != nil { // only a daily message has the result of listSubjects, and prunes the records
 		earlier = slices.DeleteFunc(earlier, func(r stepRecord) bool { return !m.liveSubjects.Has(r.subject) })
 	}
 

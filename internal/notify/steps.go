@@ -27,7 +27,7 @@ func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Todo {
 	var steps []sinkformat.Todo
 	for _, t := range tasks {
 		step := sinkformat.Todo{Task: t, Update: t.Step(), Workload: c.workloadOf(t.Finding, position{})}
-		if t.Kind == nextstep.Inspect {
+		if t.Kind == nextstep.Inspect { // Candor knows no remedy, so the Finding's summary describes the task
 			step.Note = chatSummaryOf(t.Finding)
 		} else {
 			c.addIDs(&step)
@@ -37,6 +37,7 @@ func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Todo {
 	return steps
 }
 
+// addIDs adds the task's IDs to a step. If the reports cannot be read, the IDs only lack their packages and titles.
 func (c chatPlanner) addIDs(step *sinkformat.Todo) {
 	f := step.Task.Finding
 	details, _ := c.readForLine(f)
@@ -109,8 +110,10 @@ func firstUpdateOf(steps []sinkformat.Todo) *candorv1alpha1.ImageUpdate {
 	return steps[0].Task.Update.Resource
 }
 
-// addDigestSteps adds the steps that have changed, and then the fixes for new exploits. It reports whether any step has changed.
+// addDigestSteps adds the steps that have changed, and then the fixes for new exploits, which are repeated daily. It reports whether any
+// step has changed.
 func (c chatPlanner) addDigestSteps(m *Message, followUps []followUp) bool {
+	// A step without a record counts as changed, unless the last digest is from a version that stored no records.
 	changed := listChanged(followUps, parseStepRecords(c.status.NotifiedSteps), !c.predatesReminders())
 	if c.predatesReminders() { // Earlier versions listed the first step every day, even if it was an ending.
 		changed = slices.DeleteFunc(changed, func(f followUp) bool { return slices.ContainsFunc(m.Steps, f.todo.IsSame) })
@@ -124,7 +127,7 @@ func (c chatPlanner) addDigestSteps(m *Message, followUps []followUp) bool {
 	m.addFollowUps(urgent, max(limit, len(m.Steps)+1)) // Routine changes must not displace the reminder of a new exploit.
 
 	m.liveSubjects = c.listSubjects()
-	for _, f := range followUps {
+	for _, f := range followUps { // A step that did not fit keeps its old record, so that it is still a change in the next digest.
 		if !slices.ContainsFunc(postponed, func(other followUp) bool { return other.subject == f.subject }) {
 			m.stepRecords = append(m.stepRecords, f.stepRecord)
 		}
@@ -161,7 +164,8 @@ func (c chatPlanner) addPullRequests(m *Message, ready []*nextstep.Update, follo
 	}
 }
 
-// addUndeployed adds the merged fixes to a digest that are not deployed without a person. A rollout that is in progress needs no one.
+// addUndeployed adds to a digest the merged fixes that a person must deploy. A step has a RolloutKey only in that case, and the steps that
+// one action deploys have the same key, so they count once.
 func (c chatPlanner) addUndeployed(m *Message) {
 	var undeployed []nextstep.Step
 	for i := range c.Updates {

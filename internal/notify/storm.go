@@ -19,19 +19,22 @@ const (
 	maxStormDelay = 5 * time.Minute
 )
 
-// windowDelay returns how much longer the oldest event waits for others.
+// windowDelay returns how much longer the oldest event waits for others. The window is GroupingDelay long.
 func (r *recipient) windowDelay(events []pendingEvent) time.Duration {
 	if len(events) == 0 {
 		return 0
 	}
 	oldest := slices.MinFunc(timesOf(events), time.Time.Compare)
-	if ahead := oldest.Sub(r.now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
+	if ahead := oldest.Sub(r.now); ahead > 0 && ahead < quietPeriod {
+		// A history adds at least a second for each change, so its times can be slightly ahead. timeRemaining would take that for a wrong
+		// clock, and end the window at once.
 		return r.GroupingDelay
 	}
 	return timeRemaining(oldest, r.GroupingDelay, r.now)
 }
 
-// stormDelay returns how much longer the events wait after their window, because many Findings are changing.
+// stormDelay returns how much longer the events wait after their window, because many Findings are changing. The storm ends with a pause of
+// one window, or after maxStormDelay. A GroupingDelay of zero turns off this wait too.
 func (r *recipient) stormDelay(events []pendingEvent, findings []*candorv1alpha1.Finding) time.Duration {
 	if len(events) == 0 || r.GroupingDelay == 0 {
 		return 0
@@ -44,6 +47,7 @@ func (r *recipient) stormDelay(events []pendingEvent, findings []*candorv1alpha1
 	}
 	newest := slices.MaxFunc(changes, time.Time.Compare)
 	delay := timeRemaining(newest, max(r.GroupingDelay, minStormPause), r.now)
+	// A pause does not end the storm while a change is dated ahead, or while a Finding's status has yet to follow its spec.
 	isChanging := func(e pendingEvent) bool { return e.needsDetails() && isStatusBehind(e.source) }
 	expectsChange := newest.After(r.now) || slices.ContainsFunc(events, isChanging)
 	if delay == 0 && expectsChange {
@@ -60,7 +64,7 @@ func timesOf(events []pendingEvent) []time.Time {
 	return times
 }
 
-// changesOfOtherOwners returns the times in a period at which the Findings that belong to other sinks last changed. One owner's share of a
+// changesOfOtherOwners returns the times after since at which the Findings that belong to other sinks last changed. One owner's share of a
 // storm can be too small to be recognized as a storm.
 func (r *recipient) changesOfOtherOwners(findings []*candorv1alpha1.Finding, since time.Time) []time.Time {
 	var changes []time.Time
@@ -69,7 +73,7 @@ func (r *recipient) changesOfOtherOwners(findings []*candorv1alpha1.Finding, sin
 			continue
 		}
 		changed := slices.MaxFunc([]time.Time{f.Status.LastChangeTime.Time, EntriesTime(f)}, time.Time.Compare)
-		if !changed.Before(since) && changed.Sub(r.now) < quietPeriod {
+		if !changed.Before(since) && changed.Sub(r.now) < quietPeriod { // a time that is further ahead is from a wrong clock
 			changes = append(changes, changed)
 		}
 	}

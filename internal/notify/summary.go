@@ -15,31 +15,40 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// needsSummary is also true if a wrong clock has stored a time in the future.
+// needsSummary reports whether the sink has yet to receive its summary. A time in the future is from a wrong clock, and counts as none.
 func (r *recipient) needsSummary() bool { return !isPast(r.status.SummaryTime, r.now) }
 
-// summaryDelay returns the time to wait for the Findings of a new sink.
+// summaryDelay returns how long a new sink's summary waits for the first Findings. A summary that is too early would count too few, and the
+// rest would be announced one by one.
 func (r *recipient) summaryDelay(list []*candorv1alpha1.Finding) time.Duration {
 	available := meta.FindStatusCondition(r.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
 	switch {
-	case available == nil, available.Status == metav1.ConditionUnknown: // a change of the condition triggers the next check
+	case available == nil, available.Status == metav1.ConditionUnknown:
+		// Candor is still looking for the policy's scanners. A change of the condition triggers the next check.
 		return maxWait
-	case available.Status == metav1.ConditionFalse && len(list) == 0: // there is no scanner
+	case available.Status == metav1.ConditionFalse && len(list) == 0:
+		// No scanner is installed, so there is nothing to summarize yet. The condition or the first Finding triggers the next check.
 		return maxWait
 	case r.isSummaryOverdue():
+		// In a busy cluster, the Findings may never be quiet.
 		return 0
 	default:
 		return r.quietDelay(list, available.LastTransitionTime)
 	}
 }
 
+// isSummaryOverdue reports whether the sink has waited for longer than maxSummaryDelay. The status has no field for the start of that wait.
+// The sink's Ready condition stands in for it, because the controller sets it at the sink's first check, and until the summary, only a
+// greeting or a failure changes it.
 func (r *recipient) isSummaryOverdue() bool {
 	ready := meta.FindStatusCondition(r.status.Conditions, candorv1alpha1.ConditionReady)
 	switch {
-	case ready == nil:
+	case ready == nil: // this is the sink's first check
 		return false
 	case SelectsByOwner(&r.Sink) && ready.Reason == candorv1alpha1.ReasonSinkMisconfigured:
-		return false // the sink may have waited for spec.ownerLabel, and the Findings are being labeled only now
+		// Such a sink is misconfigured until spec.ownerLabel is set. That time does not count, because the Findings get their owners only
+		// afterwards.
+		return false
 	default:
 		return r.now.Sub(ready.LastTransitionTime.Time) > maxSummaryDelay
 	}
@@ -49,17 +58,17 @@ func (r *recipient) isSummaryOverdue() bool {
 func (r *recipient) quietDelay(findings []*candorv1alpha1.Finding, lastChange metav1.Time) time.Duration {
 	for _, f := range findings {
 		if SelectsByOwner(&r.Sink) && r.awaitsOwner(f) {
-			return quietPeriod
+			return quietPeriod // f has no owner yet, and may turn out to be one of the sink's Findings
 		}
 		if !r.selects(f) {
 			continue
 		}
 		changed := f.Status.LastChangeTime
 		if changed.IsZero() {
-			return quietPeriod
+			return quietPeriod // f was just created, and has no status yet
 		}
 		if _, reassigned := ownerChange(f); SelectsByOwner(&r.Sink) && reassigned.After(changed.Time) {
-			changed.Time = reassigned
+			changed.Time = reassigned // LastChangeTime does not cover a change of owner
 		}
 		if lastChange.Before(&changed) {
 			lastChange = changed
@@ -69,17 +78,20 @@ func (r *recipient) quietDelay(findings []*candorv1alpha1.Finding, lastChange me
 }
 
 func (r *recipient) summaryMessage(findings []*candorv1alpha1.Finding) Message {
+	// A held ID can return without an event, so the summary must count it as open.
 	inView := make([]*candorv1alpha1.Finding, len(findings))
 	for i, f := range findings {
 		inView[i] = withHeldIDs(f, r.now)
 	}
 	s := r.summarize(inView)
+	// The counts are part of the idempotency key, so a retry with other counts is not dropped as a duplicate.
 	m := r.newMessage(sinkformat.KindSummary, fmt.Sprint(s))
 	m.Summary = &s
 	r.setSummaryTimes(&m.receipt)
 	return m
 }
 
+// setSummaryTimes records the summary, and lets the first digest and the Suppressed events cover only the time after it.
 func (r *recipient) setSummaryTimes(status *candorv1alpha1.SinkStatus) {
 	status.SummaryTime = metav1.NewTime(r.now)
 	status.LastDigestTime = status.SummaryTime

@@ -18,6 +18,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file builds the Suppressed events. Without them, a team could hide a vulnerability from the sinks of a ClusterSignalPolicy without a
+// trace. A team's rule is one from a Suppression in its namespace, and not from a ClusterSuppression or a VEXSource.
+
 // suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
 // Suppressed event neither replaces nor implies another event.
 func suppressedKey(p *candorv1alpha1.SignalPolicy, sink string) string {
@@ -30,6 +33,7 @@ func (r *recipient) addSuppressions(p *Plan, list []*candorv1alpha1.Finding) {
 		return
 	}
 	if !isPast(r.status.SuppressedEventsStartTime, r.now) {
+		// The events start now, so that an upgrade or a new subscription does not announce the existing Suppressions.
 		p.Status.SuppressedEventsStartTime = metav1.NewTime(r.now)
 		return
 	}
@@ -79,12 +83,14 @@ func (r *recipient) pendingSuppressedEvents(list []*candorv1alpha1.Finding, star
 			}
 		}
 		known := r.knownSuppressedPosition(f, current, start)
-		// A history that was added during an upgrade has no changes, and dates the existing Suppressions to the upgrade.
+		// A history that was added during an upgrade has no changes, and dates the existing Suppressions to the upgrade. They are no news, so
+		// the event only records a position after them.
 		isJustAdded := current.entries.IsZero() && f.Status.NotifiedStates[key] == ""
 		if isJustAdded {
 			known.entries = r.now
 		}
 		if isJustAdded || current.entries.After(known.entries) || current.rules.After(known.rules) {
+			// NewEntries without any entries is silent. addSuppressedEntries changes the type if there is something to announce.
 			e := r.newEvent(f, candorv1alpha1.EventNewEntries, state{}, state{})
 			e.stateKey, e.Time = key, later(current.entries, current.rules).UTC()
 			e.suppressedSince = known
@@ -113,7 +119,7 @@ func (r *recipient) knownSuppressedPosition(f *candorv1alpha1.Finding, current s
 // if e has to wait, because the Finding is changing or cannot be read.
 func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 	since, until := e.suppressedSince, e.suppressedUntil
-	if since == until {
+	if since == until { // the event only records a first position, and stays silent
 		return true
 	}
 	rules, areRulesRead := r.teamRules(e.Namespace)
@@ -138,7 +144,7 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 		if len(matching(item.ID)) == 0 {
 			continue // a ClusterSuppression or a VEXSource hides the ID
 		}
-		if hidden.Total == 0 {
+		if hidden.Total == 0 { // the first item is the most severe
 			e.Severity = item.Severity
 		}
 		hidden.Add(item.ID, r.viewerOf(details.Finding).current(item).isExploited, matching(item.ID))
@@ -166,7 +172,7 @@ func namedRules(rules suppression.Rules, f *candorv1alpha1.Finding) []*suppressi
 func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id string) []*suppression.Rule {
 	byID := map[string][]*suppression.Rule{}
 	for _, entry := range details.Entries {
-		byID[history.Key(entry.ID)] = nil
+		byID[history.Key(entry.ID)] = nil // the key marks the ID as reported, even if no rule matches it
 	}
 	for _, match := range suppression.MatchEntries(rules, details.Finding, details.Entries, now) {
 		key := history.Key(details.Entries[match.Entry].ID)
@@ -185,6 +191,7 @@ func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id 
 // severe first. It omits those that the sink would not have been notified about.
 func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool) []history.Item {
 	h, wasSuppressed, isExploited := details.Finding.Spec.History, map[string]bool{}, map[string]bool{}
+	// wasSuppressed is true for an ID whose latest closed item was already suppressed at since.
 	for _, item := range slices.Backward(history.ClosedEntries(h)) {
 		wasSuppressed[item.ID] = item.Suppressed && item.SuppressionTime.Time.Before(since.Add(time.Second))
 	}
@@ -210,9 +217,10 @@ func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule
 		if isExploited[history.Key(item.ID)] { // the history does not record this while the ID is suppressed
 			item.ExploitedTime.Time = r.now
 		}
+		// With a minimum that the user has set for the sink or for exploits, an exploited ID counts even if the policy ignores unfixed ones.
 		hasOwnMinimum := r.Sink.MinSeverity != "" || r.Policy.Spec.ExploitedMinSeverity != ""
 		seen := viewer.current(item)
-		isUrgent := seen.isExploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank // even without a fix
+		isUrgent := seen.isExploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank
 		if isUrgent || seen.isSelected {
 			items = append(items, item)
 		}

@@ -34,12 +34,14 @@ type recollection struct {
 	expiry time.Time
 }
 
-// version holds the inputs of a recollection that the manager's cache has.
+// version holds the inputs of a recollection that the manager's cache has, with times in Unix seconds. While it is unchanged, the Finding
+// need not be read again. notified, start and isNew are from the sink's position.
 type version struct {
 	history, notified, start, due int64
 	isNew                         bool
 }
 
+// versionOf limits the position to the history's last change, because all later positions give the same recollection.
 func versionOf(f *candorv1alpha1.Finding, notified position) version {
 	changed := EntriesTime(f).Unix()
 	return version{
@@ -60,14 +62,16 @@ func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(),
 
 // standing describes an ID that one Finding has, or has had within 7 days. It need not be in the sink's view.
 type standing struct {
+	// notified is the view that the sink has received, or the zero view.
 	notified view
 	// isPresent is true if the ID is open or held.
 	isPresent    bool
 	isSuppressed bool
 	// hasPendingFix is true if a later delivery reports that the ID was fixed. Until then, it is not fixed everywhere.
 	hasPendingFix bool
-	period        deadline.Period
-	// absenceStart is set for an ID that has returned within 7 days.
+	// period is the time from the start of the ID's deadline to its due time.
+	period deadline.Period
+	// closedTime is zero for an open ID. absenceStart is set for an ID that has returned within 7 days.
 	closedTime, absenceStart time.Time
 	// fixedFirstSeen is the time when a fixed ID had appeared. It is zero for other IDs.
 	fixedFirstSeen time.Time
@@ -81,7 +85,7 @@ type knowledge struct {
 	isPresent        bool
 	stage            stage
 	exploitFirstSeen time.Time
-	// suppressions lists each view.exploitHiddenBy.
+	// suppressions lists the Suppressions that the sink knows to hide an exploit of the ID.
 	suppressions []string
 }
 
@@ -102,7 +106,9 @@ type survey struct {
 	pending map[types.UID][]idGroup
 	// fresh holds the Findings that this survey has read. While many Findings change, they are newer than the cached ones, and no further
 	// request would return the cached version.
-	fresh            sets.Set[types.UID]
+	fresh sets.Set[types.UID]
+	// deadlinesTime is the time up to which the sink has been notified of deadlines. If its status has no valid time, hasDeadlinesTime is
+	// false and deadlinesTime is now, so that earlier deadlines are no news.
 	deadlinesTime    time.Time
 	hasDeadlinesTime bool
 	// isIncomplete is true if a Finding could not be read.
@@ -118,6 +124,7 @@ func (c chatPlanner) newSurvey(list []*candorv1alpha1.Finding) *survey {
 		s.deadlinesTime = notified
 		s.hasDeadlinesTime = true
 	}
+	// The memory is rebuilt, so that it forgets the Findings that are deleted or no longer matter.
 	remembered := make(map[types.UID]recollection, len(c.News.byFinding))
 	for _, f := range list {
 		if !isSentByID(f) || !c.selects(f) || hasNoRecentIDs(f, c.now) {
@@ -132,6 +139,7 @@ func (c chatPlanner) newSurvey(list []*candorv1alpha1.Finding) *survey {
 	return s
 }
 
+// hasNoRecentIDs reports whether all of f's IDs have been closed for over 7 days. The digest is empty if none is open.
 func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
 	return f.Spec.History.Digest == "" && now.Sub(EntriesTime(f)) > history.ReturnWindow
 }
@@ -140,7 +148,7 @@ func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
 func (s *survey) addPending(f *candorv1alpha1.Finding, notified position) {
 	s.pending[f.UID] = s.recollect(f, notified).groups
 	for i := range s.pending[f.UID] {
-		s.pending[f.UID][i].hasPendingFix = false
+		s.pending[f.UID][i].hasPendingFix = false // this delivery reports the fix, and not a later one
 	}
 	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f), start: notified.start})
 }
@@ -160,7 +168,7 @@ func (s *survey) groupsOf(f *candorv1alpha1.Finding) []idGroup {
 	return s.News.byFinding[f.UID].groups
 }
 
-// knownGroupsOf is like groupsOf, but sends no request.
+// knownGroupsOf is like groupsOf, but sends no request. The boolean is false if the memory lacks f or is outdated.
 func (s *survey) knownGroupsOf(f *candorv1alpha1.Finding) ([]idGroup, bool) {
 	if groups, isPending := s.pending[f.UID]; isPending {
 		return groups, true
@@ -198,6 +206,7 @@ func (s *survey) prefetch(isNeeded func(*candorv1alpha1.Finding) bool) {
 	s.ListFindings(unknown, s.remember)
 }
 
+// recollect groups the recent IDs of a complete Finding by their standing at a position.
 func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recollection {
 	r := recollection{version: versionOf(f, notified)}
 	v, policies := s.viewerOf(f), s.Policies.For(findings.IdentityOf(f))
@@ -215,6 +224,7 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recolle
 			key.period = deadline.PeriodForItem(policies, f, item)
 			key.hasPendingFix = item.IsFixed() && notified.isBeforeClosing(f, item)
 		}
+		// This is outside the condition above, because a suppressed ID is never selected.
 		key.notified.exploitHiddenBy = v.exploitHiddenBy(item, notified.time)
 		if key.notified.isExploited {
 			key.exploitFirstSeen = item.FirstSeenTime.Time

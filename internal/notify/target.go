@@ -38,7 +38,7 @@ const (
 type Target struct {
 	// Cluster is the cluster name shown in messages. It may be empty.
 	Cluster string
-	// Page is the address of the shared page. It may be empty, and it is part of no key or label.
+	// Page is the address of the shared web page, to which messages link. It may be empty, and it is part of no key or label.
 	Page   pageurl.Base
 	Policy *candorv1alpha1.SignalPolicy
 	Sink   candorv1alpha1.Sink
@@ -61,7 +61,7 @@ type Target struct {
 	// ListFindings calls visit for those of the Findings that are cheaper to read together than with ReadFinding. It can be nil.
 	ListFindings func(wanted []*candorv1alpha1.Finding, visit func(cached, whole *candorv1alpha1.Finding))
 	// AwaitedRescans returns the policy's containers that run an image in which a Finding had a fixed ID, and that were last scanned before
-	// the ID appeared. It is called before an ID is announced as fixed everywhere. If it returns false, the ID is not.
+	// the ID appeared. They may still have the ID, so it is called before an all-clear. If it returns false, no all-clear is sent.
 	AwaitedRescans func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool)
 	// FindVulnerabilities returns the policy's containers whose reports have one of the IDs, by history.Key and before any filter. It is
 	// called together with AwaitedRescans, and before an exploit is announced.
@@ -97,7 +97,7 @@ func (t Target) plannerAt(now time.Time) (planner, *recipient) {
 	case format.IsChat:
 		r.acceptsNewEvents = true
 		return chatPlanner{r}, r
-	case format.IsStateless:
+	case format.IsStateless: // Alertmanager receives all open Findings each time
 		return alertPlanner{r}, r
 	default:
 		return programPlanner{r}, r
@@ -112,6 +112,7 @@ func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	r.addUpdates(&p)
 	t.setOwnerNamespaces(p.Messages, list)
 	if rules.keepsStates() {
+		// No sink is notified of a lower severity, but it is recorded, so that a later increase counts as an escalation.
 		r.addDecreases(&p, list)
 	}
 	return p
@@ -122,6 +123,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding, now time.Time) (isNo
 	rules, r := t.plannerAt(now)
 	v := rules.judge(r.track(f))
 	if v.reason.needsSink() && r.isFailing() {
+		// The verdict would promise a delivery that is failing, so the sink's error is the true reason.
 		return false, meta.FindStatusCondition(r.status.Conditions, candorv1alpha1.ConditionReady).Message
 	}
 	return v.reason.isNotified(), r.describe(v, f)

@@ -17,6 +17,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file is for an Alertmanager sink that sets the alerts field. With alerts.tickets, a receiver such as Jira keeps a ticket open while
+// its alerts fire. An alert's labels are its identity, so a changed label starts another alert, and the old one must be resolved.
+
 // AlertMemory holds what a sink with alert options knows from earlier deliveries. The zero value is ready to use.
 //
 // An alert that is not resolved keeps its ticket open for its whole lifetime. A Finding records only its previous severity and owner, so
@@ -26,8 +29,8 @@ type AlertMemory struct {
 	DeliveredTime time.Time
 	// sent maps the identity of each alert that has fired within its lifetime to its labels.
 	sent map[string]sentAlert
-	// plans maps the hashes of upgrade plans to their descriptions, which saves a request for each alert. usedPlans replaces it after each
-	// delivery.
+	// plans maps the hashes of upgrade plans to their descriptions, which saves a request for each alert. usedPlans collects those of the
+	// current delivery and then replaces plans, so that unused ones are forgotten.
 	plans, usedPlans map[string]string
 }
 
@@ -50,7 +53,8 @@ func (m *AlertMemory) complete(alerts []sinkformat.Alert, lifetime time.Duration
 	isListed := map[string]bool{}
 	for _, a := range alerts {
 		id := identityOf(a)
-		if isListed[id] = true; a.IsFiring() {
+		isListed[id] = true
+		if a.IsFiring() {
 			firing, m.sent[id] = append(firing, a), sentAlert{a.Labels, now}
 		} else if !m.hasDelivered(a.EndsAt) {
 			resolved = append(resolved, a)
@@ -73,8 +77,8 @@ func (m *AlertMemory) hasDelivered(end time.Time) bool {
 	return m.DeliveredTime.Sub(end) > sinkformat.AlertLifetime
 }
 
-// hasOwnerLabel reports whether the sink's alerts have the label owner. Two sinks for different owners can share an Alertmanager, so
-// without the label, a sink must not resolve the alert of a Finding that it has lost.
+// hasOwnerLabel reports whether the sink's alerts have the label owner. A new label changes the identity of existing alerts, so only a sink
+// that sets the alerts field gets it.
 func (a alertPlanner) hasOwnerLabel() bool {
 	if a.Sink.Alerts == nil {
 		return false
@@ -94,12 +98,14 @@ func imageRepository(f *candorv1alpha1.Finding) string {
 func (a alertPlanner) previousOwnerAlerts(f *candorv1alpha1.Finding) []sinkformat.Alert {
 	previous, changed := ownerChange(f)
 	isRecent := !changed.IsZero() && timeRemaining(changed, a.findingLifetime(), a.now) > 0
+	// Two sinks for different owners can share an Alertmanager. Without the label owner, this sink would resolve the other's alert.
 	hadOwnAlert := a.hasOwnerLabel() && previous != f.Owner() && a.selectsOwner(previous)
 	if !isRecent || !hadOwnAlert || findings.RankOf(string(f.Status.Severity)) < a.minRank(f) {
 		return nil
 	}
 	labels := a.findingLabels(f, f.Status.Severity)
-	if delete(labels, "owner"); previous != "" {
+	delete(labels, "owner")
+	if previous != "" {
 		labels["owner"] = previous
 	}
 	return []sinkformat.Alert{resolvedAlert(labels, findingAnnotations(f), changed, a.now)}
@@ -113,7 +119,7 @@ func (a alertPlanner) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha
 		return []sinkformat.Alert{alert}
 	}
 	if _, hasFired := a.Alerts.sent[identityOf(alert)]; a.awaitsOwner(f) && !hasFired {
-		return nil // a ticket without an owner would close at once
+		return nil // the owner is not known yet, and its label would replace this alert and close the ticket at once
 	}
 	plan, isRead := a.describePlan(f)
 	if plan != "" {
@@ -124,6 +130,7 @@ func (a alertPlanner) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha
 	}
 	changed := later(f.Status.LastChangeTime.Time, EntriesTime(f))
 	if a.now.Sub(changed) > sinkformat.AlertLifetime || !isRead {
+		// The change has been resent for long enough, or the ticket would be updated without its plan.
 		return []sinkformat.Alert{alert}
 	}
 	labels := maps.Clone(alert.Labels)
@@ -147,7 +154,8 @@ func (a alertPlanner) describePlan(f *candorv1alpha1.Finding) (text string, isRe
 			return fmt.Sprintf("To list the upgrades, run: kubectl candor fix %s -n %s", f.Name, f.Namespace), false
 		}
 		text = describeSteps(details.Finding.Spec.UpgradePlan)
-		if key == "" || !strings.HasPrefix(details.Finding.Spec.UpgradePlan.Hash, key) { // the cache is behind
+		if key == "" || !strings.HasPrefix(details.Finding.Spec.UpgradePlan.Hash, key) {
+			// The cached Finding has no hash, or that of an older plan, so the text must not be remembered under it.
 			return text, true
 		}
 	}

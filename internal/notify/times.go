@@ -26,7 +26,7 @@ func hiddenExploitTime(f *candorv1alpha1.Finding) (latest time.Time) {
 		return latest
 	}
 	for _, hidden := range f.Spec.Evidence.SuppressedExploited {
-		if !hidden.ExploitedTime.After(EntriesTime(f)) { // no delivery could record a later time
+		if !hidden.ExploitedTime.After(EntriesTime(f)) { // a record holds at most EntriesTime, so a later time would stay pending
 			latest = later(latest, hidden.ExploitedTime.Time)
 		}
 	}
@@ -42,7 +42,8 @@ func firstScanTime(f *candorv1alpha1.Finding) time.Time {
 	return time.Time{}
 }
 
-// sinceFirstScan returns since, or the moment before f's first scan if that is later.
+// sinceFirstScan returns since, or the second before f's first scan if that is later. The IDs of the first scan then count as changes, and
+// the inherited ones do not.
 func sinceFirstScan(f *candorv1alpha1.Finding, since time.Time) time.Time {
 	if start := firstScanTime(f); start.After(since) {
 		return start.Add(-time.Second)
@@ -71,7 +72,7 @@ func later(a, b time.Time) time.Time {
 	return a
 }
 
-// earlier ignores a zero time.
+// earlier returns the earlier of two times. If one is zero, it returns the other.
 func earlier(a, b time.Time) time.Time {
 	if a.IsZero() || b.IsZero() {
 		return later(a, b)

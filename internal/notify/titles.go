@@ -16,12 +16,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/fleet"
 )
 
-// titleOf describes an entry that is no vulnerability. It never quotes the entry's message, which can contain a secret.
+// titleOf describes an entry for chat, or returns "" for a vulnerability. It never quotes the entry's message, which can contain a secret.
 func titleOf(f *candorv1alpha1.Finding, entry findings.Entry) string {
 	switch class := provider.ClassOf(f.Spec.Source.Provider); {
-	case isMissingScan(f):
+	case isMissingScan(f): // the ID is the reason why the container has no scan
 		return coverage.Cause(entry.ID).Describe()
-	case class == findings.ClassConfigurationError:
+	case class == findings.ClassConfigurationError: // the result is one of a few fixed sentences
 		return fleet.Cause(entry.Message)
 	case class == findings.ClassVulnerability:
 		return ""
@@ -38,7 +38,8 @@ func chatSummaryOf(f *candorv1alpha1.Finding) string {
 	return findings.Clean(findings.WithoutEvidenceHash(f.Spec.Summary), maxSummary)
 }
 
-// withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash.
+// withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash, so the entries are dropped,
+// and their titles become the summary.
 func (e pendingEvent) withCauses() pendingEvent {
 	if provider.ClassOf(e.Provider) != findings.ClassConfigurationError {
 		return e
@@ -50,6 +51,7 @@ func (e pendingEvent) withCauses() pendingEvent {
 		}
 	}
 	if e.IsAboutEntries() && len(causes) > 0 {
+		// A message does not mention an event about entries that has none, so the further error is presented as a new problem.
 		e.Type = candorv1alpha1.EventCreated
 	}
 	e.Summary = cmp.Or(strings.Join(sets.List(causes), " "), chatSummaryOf(e.source))

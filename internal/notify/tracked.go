@@ -32,11 +32,12 @@ func (r *recipient) track(f *candorv1alpha1.Finding) tracked {
 	if stored.entriesTime.After(EntriesTime(f)) {
 		stored.entriesTime = time.Time{}
 	}
-	latest := f.Status.LastChangeTime.UTC().AddDate(0, 0, 1)
-	if stored.state.exploited > f.Status.ExploitedDate && stored.state.exploited > latest.Format(time.DateOnly) {
+	// A recorded exploit can be newer than the Finding's if its ID was fixed since, but not newer than the Finding's last change.
+	latestPlausibleDate := f.Status.LastChangeTime.UTC().AddDate(0, 0, 1).Format(time.DateOnly)
+	if stored.state.exploited > f.Status.ExploitedDate && stored.state.exploited > latestPlausibleDate {
 		stored.state.exploited = ""
 	}
-	if stored.deferral.time.Before(r.status.LastDigestTime.Truncate(time.Second)) {
+	if stored.deferral.time.Before(r.status.LastDigestTime.Truncate(time.Second)) { // a record stores only whole seconds
 		stored.deferral = deferral{}
 	}
 	return tracked{Finding: f, current: stateOf(&f.Status), record: stored, isRecorded: true}

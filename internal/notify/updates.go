@@ -29,12 +29,13 @@ const (
 	maxScanDelay = 10 * time.Minute
 )
 
-// addUpdates adds the messages about the proposals that the sink has not received.
+// addUpdates adds the messages about the proposals that the sink has not received. They wait until the sink has received its summary.
 func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
 		return
 	}
 	if sinkformat.FormatOf(r.Sink).IsChat && r.status.LinksStartTime.IsZero() && len(r.Updates) > 0 {
+		// This marks the sink as one whose records say which links it has received. listPendingUpdates treats older records differently.
 		plan.Status.LinksStartTime = metav1.NewTime(r.now)
 	}
 
@@ -42,7 +43,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 	if len(pending) == 0 {
 		return
 	}
-	if wait > 0 {
+	if wait > 0 { // the wait ends early if the scans finish, so it is checked once in each window
 		plan.checkWithin(min(wait, max(r.GroupingDelay, changingRecheck)))
 		return
 	}
@@ -65,7 +66,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 }
 
 // batchUpdates divides updates into messages. Chat only counts the end of a long list, so the fixes for new exploits come first, in short
-// messages of their own.
+// messages of their own. Only those have a LinkKey, which identifies the pull request and the exploit.
 func batchUpdates(updates []sinkformat.Update) [][]sinkformat.Update {
 	routine := slices.DeleteFunc(slices.Clone(updates), func(u sinkformat.Update) bool { return u.LinkKey != "" })
 	urgent := slices.DeleteFunc(slices.Clone(updates), func(u sinkformat.Update) bool { return u.LinkKey == "" })
@@ -110,6 +111,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		if isChat {
 			link = LinkKey(u, r.now)
 		}
+		// Chat receives a known version again if its pull request has since become the fix for a new exploit. Only then is link set.
 		isKnown := isNotified(u, u.Status.Offer(), r.Updates, r.key)
 		if isKnown && !lacksLink(link, r.Updates, r.key) {
 			continue
@@ -140,6 +142,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			unfinished = append(unfinished, u)
 		}
 
+		// The wait starts with the oldest pending offer, which is dated by its ImageUpdate's Ready condition.
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
@@ -161,7 +164,8 @@ func isWorthAwaiting(unfinished []*candorv1alpha1.ImageUpdate, pending []sinkfor
 	})
 }
 
-// viewOf gives chat the version of another tool's pull request as the offer, unless chat has already received Candor's own.
+// viewOf returns u as the sink sees it. If another tool, such as Renovate, has a pull request for the image, chat gets that version as the
+// offer, unless it has already received Candor's own.
 func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	linked := imageupdate.WithLinkedOffer(u)
 	if linked == u || !sinkformat.FormatOf(r.Sink).IsChat {
@@ -171,8 +175,8 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 	j := judgment.ReadRecorded(u)
 	switch {
 	case j.IsWarning() && !j.AwaitsJudgment():
-		// The other tool's pull request must not be merged. One that only lacks its judgment, as after an upgrade, stays the offer, because
-		// the sink would otherwise receive Candor's own version as well.
+		// Candor warns against merging the other tool's pull request, so it offers its own version. A pull request that is only not judged
+		// yet, as after an upgrade, stays the offer, because the sink would otherwise receive both versions.
 		return u
 	case u.Status.Offer() != nil && isNotified(u, u.Status.Offer(), r.Updates, r.key):
 		return u
@@ -181,6 +185,7 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 	}
 }
 
+// selectsProposal reports whether p removes a vulnerability of at least the sink's own minimum severity.
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
 	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= r.sinkMinRank()
 }

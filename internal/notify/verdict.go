@@ -18,11 +18,11 @@ type verdict struct {
 	reason reason
 	// event is set if a change is pending.
 	event *pendingEvent
-	// alertEnd is set for the alert of a Stale Finding.
+	// alertEnd is the time when the alert of a Stale Finding stops firing. Other verdicts leave it zero.
 	alertEnd time.Time
 }
 
-// reason is why a sink receives a Finding's state, or does not.
+// reason is why a sink receives a Finding's state, or does not. describe has the meaning of each value.
 type reason int
 
 const (
@@ -110,7 +110,7 @@ func (r *recipient) whyUnselected(f *candorv1alpha1.Finding) reason {
 		return otherProvider
 	case !r.selectsOwner(f.Owner()):
 		return otherOwner
-	case !r.selectsProvider(f):
+	case !r.selectsProvider(f): // the first case has checked the provider, so only an unmanaged Finding is left
 		return notManaged
 	case f.Status.VerificationOutcome == candorv1alpha1.OutcomeOutOfPolicy:
 		return outOfPolicy
@@ -127,7 +127,7 @@ func (r *recipient) whyNoEvents(f *candorv1alpha1.Finding) reason {
 		return unselected
 	case r.status.SummaryTime.IsZero():
 		return summaryPending
-	case !verify.IsOpen(outcome) && !verify.HasEnded(outcome):
+	case !verify.IsOpen(outcome) && !verify.HasEnded(outcome): // the Finding is Stale, or has no outcome yet
 		return notVerified
 	default:
 		return noReason

@@ -24,7 +24,7 @@ type view struct {
 	// isSelected is true if the ID meets that policy and the sink's minimum severity.
 	isSelected          bool
 	hasFix, isExploited bool
-	// exploitHiddenBy refers to the Suppression of an exploited ID that meets the sink's minimum severity. Only chat sets it.
+	// exploitHiddenBy names the Suppression that hides an exploited ID of at least the sink's minimum severity. Only chat sets it.
 	exploitHiddenBy string
 }
 
@@ -33,15 +33,18 @@ type viewer struct {
 	filter policy.Filter
 	// minRank and minExploitedRank are the lowest ranks that the sink receives.
 	minRank, minExploitedRank findings.Rank
-	exploited                 []candorv1alpha1.ExploitedVulnerability
-	hidden                    []candorv1alpha1.SuppressedExploit
-	now                       time.Time
+	// exploited lists the Finding's exploited IDs that are not suppressed, and hidden lists those that are.
+	exploited []candorv1alpha1.ExploitedVulnerability
+	hidden    []candorv1alpha1.SuppressedExploit
+	// now is never before the history's last change, which can be dated a few seconds ahead.
+	now time.Time
 }
 
 func (r *recipient) viewerOf(f *candorv1alpha1.Finding) viewer {
 	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*r.Policy}, f.Spec.Source.Provider)
 	own := r.sinkMinRank()
 	v := viewer{filter: filter, now: later(r.now, EntriesTime(f))}
+	// The sink's own minimum replaces those of the policy. An exploit can only lower the minimum.
 	v.minRank = cmp.Or(own, filter.MinRank)
 	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)
 	if f.Spec.Evidence != nil {
@@ -62,6 +65,8 @@ func (v viewer) at(item history.Item, at time.Time) view {
 
 func (v viewer) judge(item history.Item, facts history.Facts) view {
 	result := view{rank: facts.Rating, hasFix: facts.HasFix, isExploited: facts.IsExploited}
+	// An ID that lacks a rating in some package gets the severity that the sink's policy assigns to unrated entries, but at most the severity
+	// that the Finding shows for the ID.
 	for _, entry := range facts.Entries() {
 		result.rank = max(result.rank, min(v.filter.Rank(entry), item.Rank()))
 	}
@@ -88,7 +93,8 @@ func (v viewer) exploitHiddenBy(item history.Item, at time.Time) string {
 
 // isRecent reports whether the item is open, or was closed within 7 days.
 func (v viewer) isRecent(item history.Item) bool {
-	return item.Outcome == "" || item.ClosedRecently(v.now)
+	isOpen := item.Outcome == ""
+	return isOpen || item.ClosedRecently(v.now)
 }
 
 // latestItems returns one item for each ID in a history: the open one, or else the one that was closed last.
@@ -131,10 +137,11 @@ func latestGroups(f *candorv1alpha1.Finding) []itemGroup {
 	var groups []itemGroup
 	listed := make(sets.Set[string], h.Total)
 	for _, stored := range slices.Concat(h.Open, h.Closed) {
+		// The open groups come first, and then the latest closed ones, so the first group that has an ID counts.
 		ids := slices.DeleteFunc(history.SplitIDs(stored.IDs), listed.Has)
 		listed.Insert(ids...)
 		for _, id := range ids {
-			if exploited.Has(id) {
+			if exploited.Has(id) { // exploit data is looked up by ID, so no other ID can stand for this one
 				groups = append(groups, itemGroup{history.NewItem(id, stored.EntryDates), []string{id}})
 			}
 		}
