@@ -22,7 +22,7 @@ import (
 func (s *survey) addAffected(changes *changeSet) {
 	named := map[string]sets.Set[types.UID]{}
 	spellings := map[string]string{}
-	workloads := map[types.UID]*sinkformat.Workload{} // a line tells workloads apart by their addresses
+	workloads := map[types.UID]*sinkformat.Workload{} // A line compares workloads as pointers, so each Finding needs exactly one.
 	for key, shared := range changes.byKey {
 		if key.change != sinkformat.NewsExploited {
 			continue
@@ -38,13 +38,14 @@ func (s *survey) addAffected(changes *changeSet) {
 	}
 
 	s.visitOpen(sets.KeySet(named), func(f *candorv1alpha1.Finding, id string, known standing) {
+		// An ID that is outside the sink's view so far may stay outside it, so markLowerBounds handles that Finding.
 		if !known.notified.isSelected || named[id].Has(f.UID) {
 			return
 		}
 
 		key := changeKey{id: id, change: sinkformat.NewsExploited, view: view{rank: known.notified.rank, hasFix: known.notified.hasFix}}
 		shared := changes.byKey[key]
-		if shared == nil { // the severity or the fix differs in this image
+		if shared == nil { // The severity or the fix differs in this image, which needs its own line.
 			shared = &sharedChange{id: s.newsID(f, spellings[id], key.view), packages: sets.New[string]()}
 			shared.id.IsExploited = true
 			changes.byKey[key] = shared
@@ -60,6 +61,7 @@ func (s *survey) addAffected(changes *changeSet) {
 // markLowerBounds sets HasMoreWorkloads if a report has an exploited ID for a container that the lines lack. That happens if only the exploit
 // selects the ID: until the Finding is written, its owner and Suppressions are unknown. list has the Findings of all owners.
 func (s *survey) markLowerBounds(lines []sinkformat.NewsLine, list []*candorv1alpha1.Finding) {
+	// For each ID, settled has the Findings that cannot add a workload: a line names them, or they suppress the ID.
 	settled := map[string]sets.Set[types.UID]{}
 	for _, line := range lines {
 		for _, id := range announcedExploits(line) {
@@ -90,7 +92,7 @@ func (s *survey) markLowerBounds(lines []sinkformat.NewsLine, list []*candorv1al
 	hasMore := func(id string) bool {
 		return !isSearched || slices.ContainsFunc(reported[id], func(container findings.Identity) bool {
 			f := byIdentity[container]
-			if f == nil {
+			if f == nil { // The container has no Finding yet, so it may belong to the sink.
 				return true
 			}
 			return s.selectsOwner(f.Owner()) && !settled[id].Has(f.UID)
@@ -116,12 +118,14 @@ func announcedExploits(line sinkformat.NewsLine) []string {
 	return keys
 }
 
-// visitOpen calls visit for each open occurrence of the IDs in the sink's Findings.
+// visitOpen calls visit for each open occurrence of the IDs in the sink's Findings. known.notified is the view that the sink has received
+// from that Finding.
 func (s *survey) visitOpen(ids sets.Set[string], visit func(f *candorv1alpha1.Finding, id string, known standing)) {
 	if len(ids) == 0 {
 		return
 	}
 
+	// The Findings of one image share their lists of IDs, so each list is searched only once.
 	matches := map[unique.Handle[string]][]string{}
 	for _, f := range s.findings {
 		for _, g := range s.groupsOf(f) {

@@ -39,7 +39,7 @@ type alertPlanner struct{ *recipient }
 func (a alertPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	p.Messages = a.alertMessages(list)
 	p.checkWithin(alertInterval)
-	if a.needsSummary() { // the first alerts stand for a summary, after which entries are new
+	if a.needsSummary() { // The first alerts stand for the summary, so only later changes to entries get an alert of their own.
 		a.setSummaryTimes(&p.Status)
 		return
 	}
@@ -47,7 +47,7 @@ func (a alertPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	a.addSuppressions(p, list)
 }
 
-// judge decides about f's own alert.
+// judge decides about f's own alert, which stands for the Created event. A Finding is Stale if no current report confirms it.
 func (a alertPlanner) judge(f tracked) verdict {
 	excluded := cmp.Or(a.whyUnselected(f.Finding), a.whyUncounted(f))
 	end := f.Status.LastChangeTime.Add(max(staleAlertPeriod, a.findingLifetime()))
@@ -73,12 +73,14 @@ func (a alertPlanner) judgeChanges(f tracked) verdict {
 		return verdict{reason: excluded}
 	}
 	since := a.entriesNotifiedUntil(f)
-	if f.record.entriesTime.IsZero() && a.subscribesTo(candorv1alpha1.EventCreated) {
+	isFirstChange := f.record.entriesTime.IsZero()
+	if isFirstChange && a.subscribesTo(candorv1alpha1.EventCreated) {
 		since = later(since, firstScanTime(f.Finding)) // the Finding's own alert announces its first entries
 	}
 	return a.combine(f, stateChange{reason: upToDate}, a.judgeEntries(f, since))
 }
 
+// recordAhead stores nothing, because each alert is resent anyway, and the history keeps the times of changes to entries.
 func (alertPlanner) recordAhead(tracked) (record, bool) { return record{}, false }
 
 func (alertPlanner) keepsStates() bool { return false }
@@ -100,6 +102,7 @@ func (a alertPlanner) alertMessages(findings []*candorv1alpha1.Finding) []Messag
 			alerts = append(alerts, sinkformat.WithURL(a.findingAlerts(f), a.Page.Finding(f.Namespace, f.Name))...)
 		}
 	}
+	// Only a sink with alert options has a.Alerts, which remembers the alerts that were sent and resolves those that are missing now.
 	if a.Sink.Alerts != nil {
 		alerts = a.Alerts.complete(alerts, a.findingLifetime(), a.now)
 	}
@@ -132,6 +135,7 @@ func (a alertPlanner) findingAlerts(f *candorv1alpha1.Finding) []sinkformat.Aler
 	if !a.selectsOwner(f.Owner()) {
 		return alerts
 	}
+	// severity stays empty if f has ended or is no longer selected, so that its last alert is resolved below.
 	var severity candorv1alpha1.Severity
 	changed, lifetime := f.Status.LastChangeTime.Time, a.findingLifetime()
 	switch v := a.judge(a.track(f)); v.reason {
@@ -142,7 +146,7 @@ func (a alertPlanner) findingAlerts(f *candorv1alpha1.Finding) []sinkformat.Aler
 		alerts = append(alerts, a.withTicketDetails(alert, f)...)
 	case staleAlertEnded:
 		severity = f.Status.Severity
-		if timeRemaining(v.alertEnd, lifetime, a.now) > 0 {
+		if timeRemaining(v.alertEnd, lifetime, a.now) > 0 { // After a lifetime, the firing alert has expired by itself.
 			alerts = append(alerts, resolvedAlert(a.findingLabels(f, severity), findingAnnotations(f), v.alertEnd, a.now))
 		}
 	}
@@ -178,6 +182,7 @@ func (a alertPlanner) findingLabels(f *candorv1alpha1.Finding, severity candorv1
 	if a.hasOwnerLabel() {
 		labels["owner"] = f.Owner()
 	}
+	// Alertmanager groups by this label to keep one ticket for each image.
 	if a.hasTickets() {
 		labels["image"] = imageRepository(f)
 	}
@@ -194,7 +199,7 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 			ids = append(ids, v.ID)
 		}
 		annotations["exploited"] = strings.Join(ids, ", ")
-		if evidence.ExploitedTotal > 0 {
+		if evidence.ExploitedTotal > 0 { // The total is set only if the list is incomplete.
 			annotations["exploited_total"] = strconv.Itoa(int(evidence.ExploitedTotal))
 		}
 	}

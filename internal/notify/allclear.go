@@ -18,6 +18,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// An all-clear means that people can stop working on an ID, so a doubt or a failed search prevents it. The IDs of this file are newsKeys,
+// which are the same in all Findings.
+
 // allClears returns the IDs that were fixed, and that none of the sink's Findings has.
 func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
 	ids := sets.New[string]()
@@ -50,12 +53,14 @@ func (s *survey) addUnrecorded(known map[string]knowledge, fixed sets.Set[string
 			known[id] = known[id].merge(knowledgeSource{isPresent: true})
 		}
 	}
+
+	// A container that runs an image from before the fix lacks the ID if its last scan is older than the ID's first appearance.
 	for _, fix := range s.distinctFixes() {
 		ids := slices.DeleteFunc(slices.Collect(fix.group.all()), func(id string) bool { return !fixed.Has(id) })
 		if len(ids) == 0 {
 			continue
 		}
-		item := history.Item{ID: ids[0]} // the IDs of a group have appeared together
+		item := history.Item{ID: ids[0]} // The IDs of a group appeared at the same time, so one stands for all.
 		item.FirstSeenTime = metav1.NewTime(fix.group.fixedFirstSeen)
 		if awaited, isKnown := s.AwaitedRescans(fix.finding, item); isKnown && foreign.HasAll(awaited...) {
 			continue
@@ -66,13 +71,14 @@ func (s *survey) addUnrecorded(known map[string]knowledge, fixed sets.Set[string
 	}
 }
 
-// fixedIDs are IDs that a Finding has lost with an image.
+// fixedIDs are IDs that were fixed in a Finding when its workload moved to another image.
 type fixedIDs struct {
 	finding *candorv1alpha1.Finding
 	group   idGroup
 }
 
-// distinctFixes returns the recent fixes. Of the Findings that have left the same images, the one that saw the IDs last stands for all.
+// distinctFixes returns the fixes of the last 7 days. Of the Findings that have left the same images, the one in which the IDs appeared
+// last stands for all, because the most scans are older than that time.
 func (s *survey) distinctFixes() []fixedIDs {
 	type key struct {
 		images string
@@ -82,7 +88,10 @@ func (s *survey) distinctFixes() []fixedIDs {
 	for _, f := range s.findings {
 		images := strings.Join(history.FormerDigests(f), " ")
 		for _, g := range s.groupsOf(f) {
-			if k := (key{images, g.ids}); images != "" && g.fixedFirstSeen.After(distinct[k].group.fixedFirstSeen) {
+			k := key{images, g.ids}
+			// fixedFirstSeen is zero for IDs that are not fixed, which are therefore skipped.
+			isLatestFix := g.fixedFirstSeen.After(distinct[k].group.fixedFirstSeen)
+			if images != "" && isLatestFix {
 				distinct[k] = fixedIDs{f, g}
 			}
 		}

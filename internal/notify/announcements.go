@@ -16,6 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// A chat sink's status lists the lines that it has recently received, oldest first. With that list, Candor does not repeat an ID whose
+// Findings were deleted, takes back an all-clear, and omits from the daily message what the sink has already received.
+
 // These sizes in bytes keep the announcements of 100 sinks well below the size limit of a resource.
 const (
 	maxSinkAnnouncements   = 16 << 10
@@ -24,10 +27,12 @@ const (
 	announcementOverhead = 128
 )
 
-// announcementLifetime exceeds history.ReturnWindow, because an ID that returns at the end of that window is judged later.
+// announcementLifetime exceeds history.ReturnWindow, the 7 days within which an ID counts as returned, because a return at the end of that
+// window is judged a little later.
 const announcementLifetime = history.ReturnWindow + 24*time.Hour
 
-// newsKey identifies one of f's IDs among all of a sink's Findings.
+// newsKey returns the function that gives each of f's IDs its key among all of a sink's Findings. Checks have keys of their own, because a
+// policy report can repeat a CVE without its fix, and must not be taken for the scanner's CVE.
 func newsKey(f *candorv1alpha1.Finding) func(id string) string {
 	if isVulnerability(f) {
 		return history.Key
@@ -38,7 +43,8 @@ func newsKey(f *candorv1alpha1.Finding) func(id string) string {
 // announcing holds what a message needs to record its lines in the sink's status.
 type announcing struct {
 	// time is the time before which the lines cover the changes to their IDs in all Findings.
-	time     time.Time
+	time time.Time
+	// maxBytes is the sink's share of the status. It is zero for a message whose lines are not recorded.
 	maxBytes int
 }
 
@@ -49,17 +55,20 @@ func (c chatPlanner) announcingUntil(t time.Time) announcing {
 // IsAnnouncement reports whether Record adds m's lines to the sink's status.
 func (m Message) IsAnnouncement() bool { return len(m.News) > 0 && m.announcing.maxBytes > 0 }
 
-// announcements puts the most urgent line last, where it is kept longest.
+// announcements returns one announcement for each line. m.News starts with the most urgent line, and the result ends with it, because
+// limitAnnouncements drops from the start.
 func (m Message) announcements() []candorv1alpha1.Announcement {
 	var list []candorv1alpha1.Announcement
 	for _, line := range slices.Backward(m.News) {
 		if line.Change.IsOnlyDaily() {
+			// A line such as "fixed in some workloads" is about single workloads, and changes nothing that the sink knows about the ID.
 			continue
 		}
 		keys := make([]string, len(line.IDs))
 		for i, id := range line.IDs {
 			keys[i] = id.Key
 		}
+		// The IDs of a line have the same severity, and either all or none of them have a fix.
 		list = append(list, candorv1alpha1.Announcement{
 			IDs: strings.Join(keys, idSeparator), Change: string(line.Change), Time: metav1.NewTime(m.announcing.time.Truncate(time.Second)),
 			Severity: line.IDs[0].Rank.Severity(), Fixable: line.IDs[0].IsFixable,
@@ -79,22 +88,22 @@ func (c chatPlanner) summaryAnnouncements(o *sinkformat.Overview) []candorv1alph
 	return list
 }
 
-// isExploitInSummary reports whether the sink's summary has named the item's exploit. Other changes just before a summary are announced
-// after it, because it only counts them.
+// isExploitInSummary reports whether the sink's summary has named the item's exploit, which then needs no line. Other changes just before a
+// summary do get a line, because the summary only counts them.
 func (c comparison) isExploitInSummary(item history.Item) bool {
 	return slices.ContainsFunc(c.status.Announcements, func(a candorv1alpha1.Announcement) bool {
 		return a.Change == exploitInSummary && a.IDs == newsKey(c.finding)(item.ID) && !item.ExploitedTime.After(a.Time.Time)
 	})
 }
 
-// newerThan returns the announcements up to an age. It does not modify list.
+// newerThan returns the announcements up to an age, except those that a wrong clock has dated in the future. It does not modify list.
 func newerThan(list []candorv1alpha1.Announcement, age time.Duration, now time.Time) []candorv1alpha1.Announcement {
 	return slices.DeleteFunc(slices.Clone(list), func(a candorv1alpha1.Announcement) bool {
 		return now.Sub(a.Time.Time) > age || a.Time.Sub(now) > maxClockSkew
 	})
 }
 
-// limitAnnouncements drops the oldest announcements, and the last IDs of the oldest one that remains.
+// limitAnnouncements fits list into room bytes. It drops the oldest announcements, and the last IDs of the oldest one that remains.
 func limitAnnouncements(list []candorv1alpha1.Announcement, room int) []candorv1alpha1.Announcement {
 	for i, a := range slices.Backward(list) {
 		room -= announcementOverhead
@@ -103,7 +112,7 @@ func limitAnnouncements(list []candorv1alpha1.Announcement, room int) []candorv1
 			continue
 		}
 		end := strings.LastIndex(a.IDs[:max(room, 0)], idSeparator)
-		if end <= 0 {
+		if end <= 0 { // Not even one ID fits.
 			return list[i+1:]
 		}
 		list[i].IDs = a.IDs[:end]
@@ -130,8 +139,8 @@ func (c chatPlanner) announcedByID(planned []Message) map[string]announced {
 	return byID
 }
 
-// isAllClear reports whether the sink has last received that the ID is fixed everywhere. A deadline does not take that back, although it
-// can be sent before the return that has caused it.
+// isAllClear reports whether the sink has last received that the ID is fixed everywhere. Lines about deadlines are skipped: an ID that
+// returns can be overdue at once, and that line can precede the one that must take back the all-clear.
 func (list announced) isAllClear() bool {
 	for _, a := range slices.Backward(list) {
 		if change := sinkformat.NewsChange(a.Change); change != sinkformat.NewsDueSoon && change != sinkformat.NewsOverdue {
@@ -141,6 +150,8 @@ func (list announced) isAllClear() bool {
 	return false
 }
 
+// view returns the highest severity that was announced, and whether a fix was. It omits the exploit, which an announcement does not store,
+// so judgeChange uses it only for an ID that is not exploited.
 func (list announced) view() view {
 	var all view
 	for _, a := range list {

@@ -13,6 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// addBudget adds the message that the policy has exhausted its budget of LLM requests, at most once in a budgetInterval.
 func (r *recipient) addBudget(p *Plan) {
 	exhausted := r.unannouncedExhaustion().UTC()
 	if exhausted.IsZero() {
@@ -34,6 +35,7 @@ func (r *recipient) unannouncedExhaustion() time.Time {
 		return time.Time{}
 	}
 	current, announced := exhausted.LastTransitionTime.Time, r.status.BudgetExhaustedTime.Time
+	// A stored time in the future would otherwise prevent all messages until then.
 	wasClockWrong := announced.After(r.now) && announced.After(current)
 	if current.Sub(announced) < budgetInterval && !wasClockWrong {
 		return time.Time{}

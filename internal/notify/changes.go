@@ -20,12 +20,14 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// changeSet combines the changes to the same ID in several Findings, so that a large update needs little memory.
+// changeSet turns the changes in a chat sink's Findings into lines: add collects them, keep judges them, and lines groups them. It combines
+// the same change to an ID in several Findings, so that a large update needs little memory.
 type changeSet struct {
 	planner chatPlanner
 	byKey   map[changeKey]*sharedChange
 }
 
+// changeKey holds all that judgeChange needs to know about a change, so the Findings with equal keys get the same decision.
 type changeKey struct {
 	// id is the newsKey of the ID.
 	id     string
@@ -35,9 +37,11 @@ type changeKey struct {
 	deployedTime time.Time
 	// isNewWorkload is true if the Finding is new to the sink, and not because of its owner.
 	isNewWorkload bool
-	isDeleted     bool
+	// isDeleted is true if the Finding's workload was deleted.
+	isDeleted bool
 }
 
+// sharedChange is what a line shows about one changeKey. dueTime is the earliest deadline among the workloads.
 type sharedChange struct {
 	id        sinkformat.NewsID
 	packages  sets.Set[string]
@@ -65,7 +69,7 @@ func (c chatPlanner) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
 	return Details{Finding: whole}, isRead
 }
 
-// add adds changes to the IDs of a Finding.
+// add adds changes to the IDs of a Finding. notified is the sink's position in that Finding.
 func (s *changeSet) add(details Details, notified position, changes []itemChange) {
 	c, f := s.planner, details.Finding
 	workload, v, keyOf := c.workloadOf(f, notified), c.viewerOf(f), newsKey(f)
@@ -74,7 +78,8 @@ func (s *changeSet) add(details Details, notified position, changes []itemChange
 	byFixingImage := map[string]*sinkformat.Workload{"": workload}
 	for _, changed := range changes {
 		item, image := changed.item, changed.fixedBy()
-		if byFixingImage[image] == nil { // A daily message can cover several releases of one workload.
+		// A daily message can cover several releases of one workload, so each image that brought a fix needs its own copy.
+		if byFixingImage[image] == nil {
 			byFixingImage[image] = new(*workload)
 			byFixingImage[image].FixedBy = image
 		}
@@ -82,6 +87,7 @@ func (s *changeSet) add(details Details, notified position, changes []itemChange
 		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item)}
 		key.isNewWorkload = notified.isNew && !workload.IsReassigned
 		key.exploitHiddenBy, key.isDeleted = v.exploitHiddenBy(item, v.now), workload.IsDeleted
+		// After a change of owner, an ID is new only to the sink, and no deployment has brought it.
 		isNewInWorkload := item.AppearanceTime().After(notified.time) && !workload.IsReassigned
 		if changed.change == sinkformat.NewsNew && isNewInWorkload {
 			key.deployedTime = item.DeployedTime.Time
@@ -91,7 +97,7 @@ func (s *changeSet) add(details Details, notified position, changes []itemChange
 		}
 		shared := s.byKey[key]
 		shared.workloads = append(shared.workloads, byFixingImage[image])
-		if item.Outcome == "" {
+		if isOpen := item.Outcome == ""; isOpen {
 			shared.dueTime = earlier(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
 			shared.id.IsOverdue = isPast(metav1.NewTime(shared.dueTime), c.now)
 		}
@@ -145,12 +151,13 @@ func (s *changeSet) ids() []string {
 	return ids
 }
 
-// keep gives each change the name that judge returns, and removes it if that is empty. It then combines the changes that one
-// statement is true for, and returns the Findings that have lost a change.
+// keep gives each change the name that judge returns, and removes it if that is empty. It then merges the changes that a line need not
+// distinguish, and returns the Findings that have lost a change.
 func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[types.UID] {
 	kept, removed := map[changeKey]*sharedChange{}, sets.New[types.UID]()
 	for key, shared := range s.byKey {
 		judged := changeKey{id: key.id, change: judge(key)}
+		// A line about open IDs states their severity, fix and Suppression, which must be true for each of its workloads.
 		if judged.change.IsAboutOpenIDs() {
 			judged.view = view{rank: key.rank, hasFix: key.hasFix, exploitHiddenBy: key.exploitHiddenBy}
 		}
@@ -182,8 +189,10 @@ func lineOf(key changeKey, shared *sharedChange) lineKey {
 	line := lineKey{change: key.change, suppression: key.exploitHiddenBy, rank: shared.id.Rank, hasFix: key.hasFix, isCheck: shared.id.IsCheck}
 	switch {
 	case key.change.IsAboutWorkloads():
+		// One line lists all added workloads, and one all deleted ones, whatever their IDs.
 		return lineKey{change: key.change}
 	case shared.id.IsMissingScan:
+		// Each cause of a missing scan has its own line, even when it has ended.
 		line.subject = key.id
 	case !key.change.IsAboutOpenIDs():
 		// No report has a fixed ID, so its package is unknown. All fixes of one severity share a line.
@@ -197,6 +206,7 @@ func lineOf(key changeKey, shared *sharedChange) lineKey {
 
 // lines returns one line for each lineKey, the most urgent first.
 func (s *changeSet) lines() []sinkformat.NewsLine {
+	// This removes no change, but merges those that were added since the last call to keep.
 	s.keep(func(key changeKey) sinkformat.NewsChange { return key.change })
 	byLine := map[lineKey][]*sharedChange{}
 	for key, shared := range s.byKey {
@@ -223,7 +233,8 @@ func (s *changeSet) lines() []sinkformat.NewsLine {
 // comparePackages puts the shortest name first, because a line is named after it: libc6 stands for libc6-dev and libc-bin.
 func comparePackages(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
-// countAwaitedRescans counts for each new vulnerability the other containers that run one of the affected images.
+// countAwaitedRescans counts for each line about new vulnerabilities the other containers that run one of the affected images. The scanner
+// has not reached them yet, and they will get no message of their own when it does.
 func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Finding) {
 	if len(lines) == 0 {
 		return

@@ -58,7 +58,7 @@ func isSentByID(f *candorv1alpha1.Finding) bool {
 // the channel may know the same CVE from another workload. dueNews makes that comparison.
 func (c chatPlanner) judgeByID(f tracked) verdict {
 	v := c.combine(f, c.judgeState(f), c.judgeHistory(f))
-	if v.event == nil {
+	if v.event == nil { // A change that the sink does not subscribe to can still belong in its digest.
 		v.event = c.judgeForDigest(f)
 	}
 	switch {
@@ -71,11 +71,13 @@ func (c chatPlanner) judgeByID(f tracked) verdict {
 }
 
 // judgeHistory returns the most important change to f's IDs since the channel's last message about f. A team that subscribes to Escalated
-// or Exploited expects to read about the CVE that is the cause, so it need not subscribe to NewEntries as well.
+// or Exploited expects to read about the CVE that is the cause, so it need not subscribe to NewEntries as well. The event type only marks f
+// as pending: dueNews names the change to each ID.
 func (c chatPlanner) judgeHistory(f tracked) entryChange {
 	since := c.entriesNotifiedUntil(f)
 	receivesGains := c.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated, candorv1alpha1.EventExploited)
-	bringsOlderIDs := c.isNewToSink(f) && c.whyUncounted(f) == noReason
+	isOpenForSink := c.whyUncounted(f) == noReason
+	bringsOlderIDs := c.isNewToSink(f) && isOpenForSink
 	hidden := hiddenExploitTime(f.Finding)
 	switch latest := c.entryTimesSince(f.Finding, since); {
 	case latest.gained.After(since) && receivesGains:
@@ -101,6 +103,7 @@ func (c chatPlanner) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) b
 	case !c.subscribesTo(candorv1alpha1.EventResolved):
 		return false
 	case f.Spec.Observed == candorv1alpha1.OutcomeResolved && fixed.Equal(EntriesTime(f)):
+		// This fix has resolved the whole Finding, which all versions have announced.
 		return true
 	default: // earlier versions did not announce partial fixes, and an upgrade must not send months of them
 		start := c.status.FixesStartTime.Time
@@ -122,6 +125,7 @@ func (c chatPlanner) judgeByFinding(f tracked) verdict {
 		whole = stateChange{known: whole.known, reason: noLongerPresent}
 	}
 	v := c.combine(f, whole, c.judgeEntries(f, c.entriesNotifiedUntil(f)))
+	// withoutInherited may yet drop the event, when it compares f with the earlier Findings.
 	if v.event != nil && v.event.isAboutInheritedState() {
 		v.reason = comparisonPending
 	}
@@ -131,6 +135,7 @@ func (c chatPlanner) judgeByFinding(f tracked) verdict {
 // recordAhead returns what the channel knows about f before a message is sent, so that a failed delivery loses no change.
 func (c chatPlanner) recordAhead(f tracked) (record, bool) {
 	e := c.judge(f).event
+	// The zero state keeps the Finding new to the sink until a delivery is confirmed, whatever the type of the event.
 	if e != nil && isSentByID(f.Finding) && c.isNewToSink(f) {
 		return c.ifChanged(f, state{}, time.Time{})
 	}
@@ -159,7 +164,7 @@ func (c chatPlanner) addFirstMessage(p *Plan, list []*candorv1alpha1.Finding) {
 	switch {
 	case isUntried && needsGreeting:
 		greeting := c.newMessage(sinkformat.KindGreeting)
-		if !hasContent { // an empty summary is recorded only if the sink works
+		if !hasContent { // The greeting replaces an empty summary, which is thus recorded only if the sink works.
 			greeting.receipt = summary.receipt
 		}
 		greeting.receipt.GreetingTime = metav1.NewTime(c.now)
@@ -199,6 +204,7 @@ func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 			byFinding = append(byFinding, e)
 		}
 	}
+	// Only these events wait for a storm to end. An ID gets one line, however many Findings follow.
 	if p.waits(c.stormDelay(byFinding, list)) {
 		byFinding = nil
 	}
@@ -216,6 +222,7 @@ func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Fin
 	case !e.isAboutInheritedState(), e.Type == candorv1alpha1.EventResolved:
 		return e
 	case known.isNew():
+		// The sink has received nothing about this Finding, but may know its state from the earlier ones.
 		known = c.inheritedState(e.source, list)
 	case known.isOpen() && known.recurrences != e.current.recurrences:
 		// Chat does not receive the end of an inherited run, so the return of its workload is no recurrence.
@@ -233,7 +240,8 @@ func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {
 		return
 	}
-	if c.leavesChangesToDigest() && len(p.judged) > 0 { // after an outage, the digest would lack the changes that are not stored yet
+	// The digest reads the deferrals from the Findings. After an outage, it would lack those that this plan has yet to store.
+	if c.leavesChangesToDigest() && len(p.judged) > 0 {
 		p.checkWithin(changingRecheck)
 		return
 	}

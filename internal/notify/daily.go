@@ -14,6 +14,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// The daily message lists the changes that a chat sink has not received at once, such as a known CVE in a further workload. If
+// leavesChangesToDigest is true, the sink subscribes to Digest but omits other events, so the digest must also name their changes.
+
 // dailyInterval is the time between the daily messages to a chat sink that receives no digests.
 const dailyInterval = 24 * time.Hour
 
@@ -29,7 +32,7 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 		return timeRemaining(last, dailyInterval, c.now)
 	}
 
-	var oldest time.Time
+	var oldest time.Time // the time of the oldest deferral
 	for _, f := range list {
 		if isSentByID(f) && c.selects(f) {
 			oldest = earlier(oldest, c.track(f).record.deferral.time)
@@ -54,7 +57,7 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
 			continue
 		}
-		if c.wasShortLived(f) && !c.leavesChangesToDigest() { // The sink has received its new IDs at once, and the rest is over.
+		if c.wasShortLived(f) && !c.leavesChangesToDigest() { // The sink has received its new IDs at once, and the workload is gone.
 			continue
 		}
 		details, isRead := c.readForLine(f)
@@ -63,6 +66,7 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		}
 		changes.add(details, d.notified, c.deferredChanges(details.Finding, d, sent))
 		if c.leavesChangesToDigest() {
+			// The survey must show what the sink knew before the deferred changes. A stored deferral lacks the position's start.
 			d.notified.start = c.positionOf(c.track(f)).start
 			before.addPending(details.Finding, d.notified)
 		}
@@ -71,7 +75,7 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		if !c.renameOmittedNews(changes, before, list, sent) || !c.addOmittedEvents(&m, list) {
 			return m, false
 		}
-		m.announcing = c.announcingUntil(c.now) // a later digest must take back an all-clear
+		m.announcing = c.announcingUntil(c.now) // The lines are recorded, so that a later digest can take back an all-clear.
 	}
 	m.News = changes.lines()
 	return m, true
@@ -98,7 +102,7 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 		deferred:     d.time,
 		isOnlyDigest: c.leavesChangesToDigest(),
 	}
-	if c.leavesChangesToDigest() {
+	if c.leavesChangesToDigest() { // Such a sink may receive deadlines only in its digest, which then needs all since the last one.
 		day.start = c.status.LastDigestTime.Time
 	}
 	keyOf := newsKey(f)
@@ -125,6 +129,7 @@ func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
 	if c.subscribesTo(candorv1alpha1.EventDigest) && c.omitsEvents() {
 		return "The next digest covers the latest change."
 	}
+	// A fix is the reason only if no other change was deferred.
 	reason := "The next daily message covers the latest change."
 	for _, changed := range c.deferredChanges(f, c.track(f).record.deferral, c.announcedByID(nil)) {
 		id := findings.Clean(changed.item.ID, findings.MaxName)
@@ -149,6 +154,7 @@ type dailyComparison struct {
 	isOnlyDigest bool
 }
 
+// changeOrDeadline prefers any other change to a deadline, because the ID's line shows the deadline too.
 func (c dailyComparison) changeOrDeadline(item history.Item) sinkformat.NewsChange {
 	return cmp.Or(c.changeOf(item), c.deadlineSince(item, c.start))
 }
@@ -172,7 +178,8 @@ func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) si
 			c.notified = position{time: changed.item.ExploitedTime.Time}
 			change = c.changeOrDeadline(changed.item)
 		case wasCounted, !a.Time.Time.Before(c.deferred):
-			// The announcement covered this Finding, so only the changes since that message remain.
+			// The announcement covered this Finding, so only the changes since that message remain. Stored times have whole seconds,
+			// so those in the announcement's own second count as later.
 			c.notified, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
 			change = c.changeOrDeadline(changed.item)
 		}
@@ -180,7 +187,8 @@ func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) si
 	return change
 }
 
-// dailyName returns the name that a change has in the daily message.
+// dailyName returns the name that a change has in the daily message. An ID's first appearance and its all-clear are sent at once, so a
+// deferred appearance is in a further workload, and a deferred fix is in only some.
 func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.NewsChange {
 	isBacklog := c.finding.Spec.History.Total > maxInitialEntries || !isVulnerability(c.finding)
 	switch {

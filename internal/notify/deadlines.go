@@ -17,6 +17,10 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// A chat sink receives an ID's deadline once for each stage, however many Findings have the ID. dueNews calls deadlineDelay, findDeadlines
+// and addTo, in that order. The sink's deadlinesTime is the time up to which it was notified of deadlines. A group's closedTime is zero
+// while its IDs are open, and the function earlier ignores a zero time.
+
 // stage is how near an ID is to its deadline.
 type stage int
 
@@ -52,7 +56,7 @@ func (s state) stage() stage {
 // sink was notified. A new policy or rating can also move a deadline into the past, so the sink must have received f's state as well.
 func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
 	notified := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
-	if notified == onTime || !ids.closedTime.IsZero() {
+	if notified == onTime || !ids.closedTime.IsZero() { // The Finding's state covers only its open IDs.
 		return notified
 	}
 	stored := s.track(f)
@@ -60,7 +64,8 @@ func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
 	if s.isInSummary(stored) {
 		known = stored.current
 	}
-	beforeAbsence := stageAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
+	// The state of a Finding that has ended has no deadline, but the sink still knows the stage that a returned ID had when it left.
+	beforeAbsence := stageAt(ids.period, ids.absenceStart)
 	return min(notified, max(known.stage(), beforeAbsence))
 }
 
@@ -73,6 +78,7 @@ func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
 	return later(s.deadlinesTime, earlier(s.status.ChecksStartTime.Time, s.now))
 }
 
+// isOnlyAboutDeadline reports whether e is about a deadline, and none of the Finding's entries has changed as well.
 func (e pendingEvent) isOnlyAboutDeadline() bool {
 	isAboutDeadline := e.Type == candorv1alpha1.EventDueSoon || e.Type == candorv1alpha1.EventOverdue
 	return isAboutDeadline && e.entriesSince.IsZero()
@@ -95,14 +101,15 @@ func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 		first = earlier(first, t)
 	}
 	for _, t := range times {
-		if t.After(first) && t.Sub(first) <= maxFirstScan {
+		if t.After(first) && t.Sub(first) <= maxFirstScan { // maxFirstScan, two hours, is the time allowed for a scanner's first pass.
 			last = later(last, t)
 		}
 	}
-	if first.After(s.now) || last.IsZero() {
+	if first.After(s.now) || last.IsZero() { // No deadline has passed, or none follows it.
 		return 0
 	}
-	return max(last.Sub(s.now)+max(s.GroupingDelay, changingRecheck), 0) // the last Finding's status must follow
+	// The additional wait lets the finding controller write the last deadline to its Finding's status.
+	return max(last.Sub(s.now)+max(s.GroupingDelay, changingRecheck), 0)
 }
 
 // awaitsStatuses reports whether the Findings are catching up with their deadlines, as after an outage. The wait is limited, because a
@@ -181,6 +188,7 @@ func (s *survey) findDeadlines(delay time.Duration) *dueDeadlines {
 		if limit == onTime {
 			continue
 		}
+		// Without a stored deadlinesTime, the survey assumes the current time, so no deadline would ever pass until one is stored.
 		d.hasMoved = d.hasMoved || !s.hasDeadlinesTime
 		for _, g := range s.groupsOf(f) {
 			d.add(f, g, limit)
@@ -189,7 +197,8 @@ func (s *survey) findDeadlines(delay time.Duration) *dueDeadlines {
 	return d
 }
 
-// add checks one group of IDs. They are at most as urgent as the Finding's status says, so that they wait for the Finding's event.
+// add checks one group of IDs. limit is the stage in the Finding's status. The IDs count as at most that urgent, so that their line waits
+// for the Finding's event.
 func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit stage) {
 	s := d.survey
 	if !g.closedTime.IsZero() || g.period.Due.IsZero() {
@@ -240,6 +249,7 @@ func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) set
 			case inNews.Has(id):
 				// The ID's other line shows the deadline.
 			case r.stage <= known[id].stage:
+				// The sink knows this stage from another Finding, so the daily message is enough.
 				deferred.Insert(r.finding.UID)
 			case byFinding[r.finding] == nil:
 				byFinding[r.finding] = map[string]stage{id: r.stage}

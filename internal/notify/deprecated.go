@@ -21,6 +21,7 @@ func MigrateFindingStatus(f *candorv1alpha1.Finding) {
 	current := stateOf(&f.Status)
 	f.Status.PreviousState = current.format()
 	for key, undelivered := range sinks {
+		// An event stays due if the record holds a state from before it. Without an undelivered event, the sink knows the current state.
 		known := current
 		switch undelivered.Type {
 		case candorv1alpha1.EventCreated:
@@ -47,7 +48,9 @@ func migrateSinkStatus(p *candorv1alpha1.SignalPolicy, status *candorv1alpha1.Si
 	if !status.Migrate() {
 		return
 	}
+	// The migrated time is the one up to which the summary stands for all Findings. recipientAt subtracts a quietPeriod to get that time.
 	status.SummaryTime = metav1.NewTime(status.SummaryTime.Add(quietPeriod))
+	// An exhaustion that began before the upgrade counts as announced.
 	if c := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted); c != nil && c.Status == metav1.ConditionTrue {
 		status.BudgetExhaustedTime = c.LastTransitionTime
 	}

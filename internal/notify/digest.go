@@ -17,6 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file counts Findings and entries for the digest of any sink. overview.go adds the parts that only chat receives.
+
 func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.Time) *sinkformat.Digest {
 	d := &sinkformat.Digest{
 		Summary: r.summarize(findings), WindowSeconds: int64(r.now.Sub(since) / time.Second),
@@ -37,11 +39,12 @@ func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.T
 			d.Stale++
 		}
 		// A Finding that has been both created and resolved since the last digest counts as two changes.
+		// The start and the end of an inherited Finding count as none, because a Job would otherwise add two with each run.
 		if f.Status.FirstSeenTime.After(since) && !isInherited(f) {
 			d.Changes[candorv1alpha1.EventCreated]++
 		}
 		event := eventSince(previousStateOf(f), f, allEvents)
-		isCreation := event == candorv1alpha1.EventCreated && previousStateOf(f).isNew()
+		isCreation := event == candorv1alpha1.EventCreated && previousStateOf(f).isNew() // A creation was counted above.
 		if event != "" && f.Status.LastChangeTime.After(since) && !isCreation && !isInheritedAndGone(f) {
 			d.Changes[event]++
 		}
@@ -70,6 +73,7 @@ func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time
 			}
 			isNew := item.Change == candorv1alpha1.ChangeNew || item.Change == candorv1alpha1.ChangeReturned
 			hasOpened := isNew && item.ChangeTime.After(since)
+			// An item stores only its latest change, so a later one, such as an escalation, hides that the item is new.
 			hasOpenedAndChanged := item.Change != "" && item.FirstSeenTime.After(since)
 			if hasOpened || hasOpenedAndChanged {
 				counts.New++
@@ -77,7 +81,9 @@ func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time
 			if item.IsFixed() && item.ClosedTime.After(since) {
 				counts.Fixed++
 			}
-			if due := deadline.PeriodForItem(policies, f, item).Due; isOverdue && item.Outcome == "" && !due.IsZero() && !r.now.Before(due) {
+			due := deadline.PeriodForItem(policies, f, item).Due
+			isOpen, isPastDue := item.Outcome == "", !due.IsZero() && !r.now.Before(due)
+			if isOverdue && isOpen && isPastDue {
 				counts.Overdue++
 			}
 		}
@@ -95,8 +101,8 @@ func (r *recipient) newDigestMessage() Message {
 	return m
 }
 
-// digestStart returns the time after which a digest counts changes. Stored times have whole seconds. A summary follows a quietPeriod, so
-// a change in the summary's second came after it.
+// digestStart returns the time after which a digest counts changes. For the first digest, that is one second before the summary: stored
+// times have whole seconds, and a summary follows a quietPeriod without changes, so a change in its second came after it.
 func (r *recipient) digestStart() time.Time {
 	last := r.status.LastDigestTime.Time
 	if last.Equal(r.status.SummaryTime.Time) {

@@ -11,8 +11,8 @@
 // Start with Target.Plan in target.go. It returns the messages to send now, and the writes that need no message. The notification
 // controller sends them, and then stores the results of Message.Record and Message.StatesAfterDelivery.
 //
-// Each kind of sink has one planner. Its plan method lists the steps, and its judge method returns a verdict about one Finding, whose reason
-// kubectl candor why prints:
+// Each kind of sink has one planner. Its plan method lists the steps, and its judge method returns a verdict about one Finding, whose
+// reason kubectl candor why prints:
 //
 //	programPlanner  program.go       Webhook and CloudEvents: one event for each changed Finding
 //	chatPlanner     chat.go          Slack, Teams and email: one line for each changed ID, at once or in the daily message
@@ -45,6 +45,7 @@
 //	present       open or held
 //	inherited     a Finding that continues the history of an earlier one for the same image, as the next run of a Job does
 //	hidden        suppressed
+//	missing scan  a Finding about a container that has no scan; its ID is the cause, and it is sent like a failed check
 //	stage         how near an ID is to its deadline: on time, due soon or overdue
 //	storm         25 or more changes in quick succession, as after an update of the scanner's database
 //	offer         an ImageUpdate's proposal or trade-off
@@ -94,8 +95,8 @@
 //     NewEntries or Escalated, and an all-clear needs Resolved or EntriesFixed.
 //   - An all-clear is checked against all Findings and reports, not against the sink's view, because a filter makes nothing absent.
 //   - A chat sink's status lists its recent announcements, because a deleted namespace takes its Findings with it.
-//   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches the
-//     cache late, and would be lost with the policy.
+//   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches
+//     the cache late, and would be lost with the policy.
 //   - Events about Findings wait for the end of a storm, because an update of the scanner's database takes longer than the notification
 //     window.
 //   - A Finding without a stored state is treated as reported by the initial summary, so the first scan needs no additional writes. If the

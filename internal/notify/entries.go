@@ -17,6 +17,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file adds the changed entries and the best upgrade to an event about one Finding. An event's entriesSince is the time after which
+// its entries have changed, and is zero if none has.
+
 const (
 	// maxEventEntries is the maximum number of IDs that one message names for a Finding.
 	maxEventEntries = 100
@@ -44,7 +47,8 @@ func eventFor(change candorv1alpha1.Change) candorv1alpha1.EventType {
 	}
 }
 
-// isSilent reports whether e announces nothing. Its delivery only records the Finding's state.
+// isSilent reports whether e announces nothing: its type is about entries, but none has changed. Its delivery only records the Finding's
+// state.
 func (e pendingEvent) isSilent() bool { return e.IsAboutEntries() && e.entriesSince.IsZero() }
 
 // read returns the details of a cached Finding. The boolean is false if the Finding is changing or cannot be read.
@@ -53,6 +57,7 @@ func (r *recipient) read(f *candorv1alpha1.Finding) (Details, bool) {
 		return Details{}, false
 	}
 	details, isRead := r.Read(f)
+	// The record is made from the cached Finding, so the message must show the same version of the history.
 	return details, isRead && EntriesTime(details.Finding).Equal(EntriesTime(f))
 }
 
@@ -133,6 +138,7 @@ func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(ca
 		{candorv1alpha1.ChangeFixed, item.IsFixed() && item.ClosedTime.After(since), item.ClosedTime.Time},
 		{candorv1alpha1.ChangeReturned, hasAppeared && item.Change == candorv1alpha1.ChangeReturned, ratingTime},
 		{candorv1alpha1.ChangeNew, hasAppeared && item.Change != candorv1alpha1.ChangeReturned, ratingTime},
+		// An ID that had no severity before has not escalated.
 		{candorv1alpha1.ChangeEscalated, isPresent && before.rank != findings.Unknown && now.rank > before.rank, ratingTime},
 		// An old ID is new to the sink if a rating, a fix or an exploit has brought it into the view.
 		{candorv1alpha1.ChangeNew, isPresent && !before.isSelected && !hasAppeared, selectionTime},
@@ -149,6 +155,7 @@ func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(ca
 func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkformat.EntryChange {
 	f, reported := details.Finding, details.entriesByKey()
 	isWanted := func(c candorv1alpha1.Change) bool {
+		// omitsReturned is set if the sink did not receive the end of an earlier run, so that its IDs were never gone for the sink.
 		isKnown := e.omitsReturned && c == candorv1alpha1.ChangeReturned
 		return !isKnown && r.subscribesTo(eventFor(c))
 	}
@@ -166,10 +173,10 @@ func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkforma
 				Key: hash(string(f.UID), r.policyID(), r.Sink.Name, item.ID, formatTime(changed)),
 			}},
 		}
-		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") {
+		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") { // A policy report can repeat a CVE as a failed check.
 			c.URL = r.Page.Vulnerability(c.ID)
 		}
-		// A held ID is in no report, and a report that is newer than f can lack an open ID.
+		// The Finding also supplies the exploit, because a held ID is in no report, and a report newer than f can lack an open ID.
 		c.Exploited = item.IsExploited(viewer.exploited) && !item.IsFixed()
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)

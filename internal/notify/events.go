@@ -13,6 +13,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
+// This file finds the pending event of one Finding for any kind of sink. judgeState compares the Finding's state, judgeEntries its history,
+// and combine makes one event of both. f.current is the Finding's state now, and f.record is zero unless f.isRecorded is true.
+
 // stateChange is the event about a Finding as a whole, or the reason why there is none.
 type stateChange struct {
 	event  candorv1alpha1.EventType
@@ -33,6 +36,7 @@ func (r *recipient) judgeState(f tracked) stateChange {
 	if r.isInSummary(f) {
 		return stateChange{reason: cmp.Or(r.whyUncounted(f), inSummary)}
 	}
+	// A record keeps the severity of a held ID. That must not hide an escalation that another ID has caused.
 	known := withoutHeldRank(r.lastNotifiedState(f), f.Finding, r.entriesNotifiedUntil(f))
 	event := eventSince(known, f.Finding, r.subscribesTo)
 	if event == "" && !f.isRecorded {
@@ -57,15 +61,18 @@ func (r *recipient) judgeState(f tracked) stateChange {
 func (r *recipient) mayKnowProblem(f tracked, known state) bool {
 	switch {
 	case known.isOpen():
+		// Without a record, only the summary can have included f, and it counts no Finding below the minimum severity.
 		return f.isRecorded || known.rank() >= r.minRank(f.Finding)
 	case f.isRecorded && known == unconfirmedRecurrence:
 		// The sink may have accepted the Recurred event without a response, and would then never see the problem end.
 		return true
 	default:
+		// The problem came and went between two deliveries, so known has no severity, and f's last one decides.
 		return r.isRelevant(f.Finding)
 	}
 }
 
+// whyNoStateChange returns the reason why judgeState has found no event.
 func (r *recipient) whyNoStateChange(f tracked) reason {
 	switch {
 	case eventSince(r.lastNotifiedState(f), f.Finding, allEvents) != "":
@@ -73,6 +80,7 @@ func (r *recipient) whyNoStateChange(f tracked) reason {
 	case !f.record.state.isNew():
 		return upToDate
 	default:
+		// The sink has confirmed no event about f, so it knows f from its summary or not at all.
 		return cmp.Or(r.whyUncounted(f), inSummary)
 	}
 }
@@ -83,6 +91,7 @@ func (r *recipient) whyUncounted(f tracked) reason {
 	case f.current == suppressedState:
 		return wholeSuppressed
 	case f.current.isNew():
+		// A Finding has the zero state until the finding controller has verified it.
 		return notVerified
 	case !f.current.isOpen():
 		return noLongerPresent
@@ -104,6 +113,7 @@ func (r *recipient) isNewToSink(f tracked) bool {
 	if f.isRecorded && r.digested.IsZero() {
 		return f.record.state.isNew()
 	}
+	// If digested is set, summarized has moved up to the last digest. That digest stands for an older Finding even if its record is new.
 	hasRecordedDelivery := f.isRecorded && !f.record.state.isNew()
 	hasArrivedSinceSummary := f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding)
 	return hasArrivedSinceSummary && !hasRecordedDelivery
@@ -111,10 +121,12 @@ func (r *recipient) isNewToSink(f tracked) bool {
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received.
 func (r *recipient) lastNotifiedState(f tracked) state {
+	// These two states are recorded before a Created or SuppressionEnded event is sent, and stay until its delivery is confirmed.
 	isUnconfirmed := f.record.state.isNew() || f.record.state == suppressedState
 	switch {
 	case f.isRecorded && isUnconfirmed && verify.HasEnded(f.Status.VerificationOutcome):
 		// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
+		// Assuming an open state lets it receive Resolved.
 		return state{status: string(f.Status.Severity)}
 	case f.isRecorded:
 		return f.record.state
@@ -125,7 +137,8 @@ func (r *recipient) lastNotifiedState(f tracked) state {
 	}
 }
 
-// entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
+// entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries. Without a recorded time, the
+// summary decides, and changes from before f's first scan are inherited and count as known.
 func (r *recipient) entriesNotifiedUntil(f tracked) time.Time {
 	if !f.record.entriesTime.IsZero() {
 		return later(f.record.entriesTime, r.digested)
@@ -134,7 +147,9 @@ func (r *recipient) entriesNotifiedUntil(f tracked) time.Time {
 }
 
 // entriesSummarizedUntil returns the time up to which a summary stands for f's entries. It stands for the first scans, but not for the
-// latest changes to an older Finding: a restored or recreated policy records the changes that it has missed just before its summary.
+// latest changes to an older Finding. After a restore from a backup, or after a policy was recreated, Candor records the changes that it
+// has missed just before it sends a new summary. That summary waits for at most maxSummaryDelay, so the changes within that time are sent
+// as news.
 func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized time.Time) time.Time {
 	switch h := f.Spec.History; {
 	case h == nil:
@@ -144,9 +159,10 @@ func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized
 		// summary is.
 		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
 	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
-		// The summary did not wait for this Finding's first scan, so a change during the wait can be one that a restore has caught up on.
+		// The Finding's first scan was before the summary began to wait, so a change during the wait can be one that Candor had missed.
 		return summarized.Add(-maxSummaryDelay)
 	default:
+		// The first scan is one that the summary has waited for, or a later one.
 		return summarized
 	}
 }
@@ -166,7 +182,8 @@ func (r *recipient) entryTimesSince(f *candorv1alpha1.Finding, since time.Time) 
 			latest.gained = later(latest.gained, s.ChangeTime.Time)
 			latest.fixPublished = later(latest.fixPublished, s.FixAvailableTime.Time)
 		}
-		if rank >= r.minExploitedRank() { // after a fix, the Finding no longer shows that the ID was exploited
+		// A fix uses the lower minimum for exploited IDs, because the Finding no longer shows whether a fixed ID was exploited.
+		if rank >= r.minExploitedRank() {
 			latest.fixed = later(latest.fixed, s.FixedTime.Time)
 		}
 	}
@@ -201,6 +218,7 @@ func (r *recipient) combine(f tracked, whole stateChange, entries entryChange) v
 	case whole.event == "":
 		e.Time = entries.time.UTC()
 	case whole.event == candorv1alpha1.EventCreated && whole.known.isNew() && r.isNewOnlyToOwner(f.Finding):
+		// The workload is not new, so the event must name the change of owner as its cause.
 		e = e.asReassigned()
 	}
 	return verdict{reason: eventPending, event: &e}

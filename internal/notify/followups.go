@@ -19,6 +19,7 @@ import (
 
 // A message that asks for a merge or a deployment needs an ending, whatever else is more urgent. A chat sink's status therefore records
 // the state in which the sink has received each step, and the next daily message lists the steps whose state differs.
+// A stepRecord holds a subject, which identifies the step and its version, and a hash of that state, which is not a Finding's state.
 
 // followUp is a step that waits for a person, or the ending of one.
 type followUp struct {
@@ -59,7 +60,7 @@ func (r *recipient) listFollowUps(first *candorv1alpha1.ImageUpdate) []followUp 
 	}
 	slices.SortFunc(list, compareFollowUps)
 
-	// The images of a Helm release have one subject.
+	// The images of a Helm release have one subject, for which the most urgent stands. The status can record only maxStepRecords subjects.
 	var distinct []followUp
 	for _, f := range list {
 		isRepeated := slices.ContainsFunc(distinct, func(other followUp) bool { return other.subject == f.subject })
@@ -87,7 +88,8 @@ func (f followUp) class() int {
 	}
 }
 
-// selectsUpdate takes the severity from the running image if there is no offer, as during a chart's upgrade.
+// selectsUpdate reports whether u meets the sink's minimum severity. It takes the severity from the running image if there is no offer, as
+// during a chart's upgrade.
 func (r *recipient) selectsUpdate(u *candorv1alpha1.ImageUpdate) bool {
 	if offer := imageupdate.WithLinkedOffer(u).Status.Offer(); offer != nil {
 		return r.selectsProposal(offer)
@@ -140,6 +142,7 @@ func (f followUp) isWorthFollowing(isFirstTask bool) bool {
 // defectOf returns what is wrong with the step's pull request, such as a failed check or a conflict.
 func defectOf(u *candorv1alpha1.ImageUpdate, step nextstep.Step) candorv1alpha1.Caveat {
 	pr := u.Status.PullRequest
+	// The status can hold another pull request than the step names, and its defect is then not the step's.
 	if step.PullRequest == "" || step.PullRequest != pr.URL || !pr.Caveat.IsDefect() {
 		return ""
 	}
@@ -195,7 +198,8 @@ func (r *recipient) listWithdrawals(u *candorv1alpha1.ImageUpdate, received step
 	return list
 }
 
-// isDisproved is false after a scan that has merely failed, because the next one can confirm the proposal.
+// isDisproved reports whether a scan has shown that c cannot be recommended: it is refused, unavailable, or not comparable with the running
+// image. It is false after a scan that has merely failed, because the next one can confirm the proposal.
 func isDisproved(c *candorv1alpha1.Candidate) bool {
 	changesNothing := c.Removed != nil && c.Removed.Total == 0 && c.Added != nil && c.Added.Total == 0
 	if changesNothing { // The team has suppressed what the version fixes, which does not speak against it.
@@ -228,7 +232,7 @@ func (r *recipient) listEndings() []followUp {
 	}
 
 	// A proposal's own message has its link and its withdrawals, so the daily message would say the same at nearly the same time.
-	pending, _ := r.listPendingUpdates(&Plan{})
+	pending, _ := r.listPendingUpdates(&Plan{}) // The empty Plan discards the waits, which addUpdates schedules.
 	return slices.DeleteFunc(changed, func(f followUp) bool {
 		return slices.ContainsFunc(pending, func(u sinkformat.Update) bool { return u.UID == f.update })
 	})
@@ -254,6 +258,7 @@ func (m *Message) addFollowUps(list []followUp, limit int) (postponed []followUp
 // addEndings adds the changed steps to the daily message of a sink that receives no digests.
 func (r *recipient) addEndings(m *Message) {
 	m.PostponedSteps = len(m.addFollowUps(r.listEndings(), maxLinks))
+	// The delivery removes the records of all other subjects.
 	m.liveSubjects = r.listSubjects()
 }
 
@@ -274,6 +279,7 @@ func (r *recipient) addWithdrawals(m *Message) {
 		for _, f := range listChanged(r.listWithdrawals(u, received), received, true) {
 			if room == 0 {
 				// The new proposal overwrites status.notifiedDigests, so the next daily message needs another trace of this version.
+				// stateUnknown differs from every state, so that message lists the withdrawal.
 				m.stepRecords = append(m.stepRecords, stepRecord{f.subject, stateUnknown})
 				continue
 			}

@@ -25,22 +25,26 @@ func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) st
 	if held == findings.Unknown || !isStillOpen {
 		return current
 	}
+	// The sink keeps the severity that it knows, but only as far as a held ID still justifies it.
 	current.status = max(current.rank(), min(known.rank(), held)).String()
 	current.exploited = max(current.exploited, known.exploited)
 	current.deadline = cmp.Or(current.deadline, known.deadline)
 	return current
 }
 
-// withoutHeldRank returns what a sink knows if another ID than the held one has just raised f's severity again, which is an escalation.
-// notified is the time up to which the sink knows f's IDs.
+// withoutHeldRank returns known with the severity that f had before its latest rise, if a change to an ID has caused that rise. known can
+// have the severity of a held ID, which would hide the escalation. The mere return of the held ID is no such change, and leaves known as it
+// is. notified is the time up to which the sink knows f's IDs.
 func withoutHeldRank(known state, f *candorv1alpha1.Finding, notified time.Time) state {
 	previous := previousStateOf(f)
 	rank := findings.RankOf(string(f.Status.Severity))
 	hasRisen := previous.isOpen() && previous.rank() < rank
-	if !hasRisen || known.rank() < rank || f.Spec.History == nil {
+	isEscalatedAnyway := known.rank() < rank
+	if !hasRisen || isEscalatedAnyway || f.Spec.History == nil {
 		return known
 	}
 	for _, s := range f.Spec.History.BySeverity {
+		// A change in the history that is later than the one in the status cannot have caused it.
 		isCause := s.Severity == f.Status.Severity && !s.ChangeTime.After(f.Status.LastChangeTime.Add(maxHistoryLead))
 		if isCause && s.ChangeTime.After(notified) {
 			known.status = previous.status
@@ -49,7 +53,8 @@ func withoutHeldRank(known state, f *candorv1alpha1.Finding, notified time.Time)
 	return known
 }
 
-// wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it.
+// wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it. The
+// caller then records f's previous state, so that the return is no event.
 func (r *recipient) wouldRepeatOnReturn(f tracked) bool {
 	if f.isRecorded || r.status.SummaryTime.IsZero() || !r.selects(f.Finding) {
 		return false
@@ -68,7 +73,7 @@ func withHeldIDs(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Findi
 	if hasOpenIDs := f.Spec.History != nil && f.Spec.History.Digest != ""; hasOpenIDs {
 		rank = max(rank, findings.RankOf(string(f.Status.Severity)))
 	}
-	if rank == findings.Unknown || stateOf(&f.Status).status == statusResolved {
+	if rank == findings.Unknown || stateOf(&f.Status).status == statusResolved { // Nothing is present, or a return is a Recurred event.
 		return f
 	}
 	held := *f

@@ -47,6 +47,7 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	case item.IsFixed() && c.receivesFixAt(c.finding, item.ClosedTime.Time):
 		return sinkformat.NewsFixed
 	case item.IsFixed():
+		// The sink does not receive this fix, and no other change to a fixed ID matters.
 		return ""
 	case !c.viewer.isRecent(item):
 		// After an outage of over 7 days, an ID that came and went is no longer worth announcing as new.
@@ -58,7 +59,7 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 		return sinkformat.NewsNew
 	default:
 		before := c.viewer.atPosition(item, c.notified)
-		if current.isExploited && c.isExploitInSummary(item) {
+		if current.isExploited && c.isExploitInSummary(item) { // The summary has named the exploit, so it is no gain.
 			before.isExploited = true
 		}
 		return cmp.Or(c.gainBetween(before, current), c.deletionOf(item))
@@ -89,7 +90,7 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 		return sinkformat.NewsReturned
 	case !known.isSelected && len(recent) > 0 && key.isNewWorkload && !key.isExploited:
 		// The sink received the ID within 7 days, for Findings that were deleted since. Without this case, every preview namespace would
-		// announce the same ID.
+		// announce the same ID. An exploited ID is excepted, because it is named for each new namespace.
 		return c.gainBetween(recent.view(), key.view)
 	case !known.isSelected:
 		// This is the ID's first workload, or the ID was gone everywhere for 7 days.
@@ -99,6 +100,7 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 		// reached it late.
 		return sinkformat.NewsSpread
 	default:
+		// The sink knows the ID from another workload, so only a gain is news.
 		return gain
 	}
 }
@@ -117,6 +119,7 @@ func (c chatPlanner) gainBetween(before, after view) sinkformat.NewsChange {
 	}
 }
 
+// hasAppeared reports whether the ID has entered the Finding, or the sink's view of it, since the sink's position.
 func (c comparison) hasAppeared(item history.Item) bool {
 	return !c.viewer.notifiedView(item, c.notified).isSelected || item.AppearanceTime().After(c.notified.time)
 }
@@ -129,10 +132,12 @@ func (c comparison) hasHiddenExploit(item history.Item) bool {
 
 // isUnsuppressed reports whether the end of a suppression has brought the ID into the sink's view.
 func (c comparison) isUnsuppressed(item history.Item) bool {
+	// The position of a Finding that is new to the sink has no time, so the change of owner or else the first scan replaces it.
 	_, reassigned := ownerChange(c.finding)
 	return item.SuppressionTime.After(cmp.Or(c.notified.time, reassigned, c.finding.Spec.History.StartTime.Time))
 }
 
+// deletionOf returns NewsDeleted if the ID has left because its workload was deleted. That counts as a Resolved event.
 func (c comparison) deletionOf(item history.Item) sinkformat.NewsChange {
 	if item.Outcome == candorv1alpha1.OutcomeWorkloadGone && c.subscribesTo(candorv1alpha1.EventResolved) {
 		return sinkformat.NewsDeleted

@@ -12,6 +12,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
+// A Finding's status has only its current and its previous state, so a second change would erase the state that a sink last received. This
+// file records that state ahead of a delivery, and records the decreases in severity, which have no delivery.
+
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
 func (t Target) StatesBeforeDelivery(list []*candorv1alpha1.Finding) []FindingState {
 	rules, r := t.plannerAt(time.Time{})
@@ -47,6 +50,7 @@ func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.Sig
 func (r *recipient) keep(rules planner, f tracked) {
 	ahead, isNeeded := rules.recordAhead(f)
 	if !isNeeded && rules.keepsStates() && r.wouldRepeatOnReturn(f) {
+		// f has lost a severity, an exploit or a deadline. With a record of the state before, their return is no event.
 		ahead = record{state: previousStateOf(f.Finding)}
 		isNeeded = true
 	}
@@ -60,21 +64,25 @@ func (r *recipient) keep(rules planner, f tracked) {
 	f.Status.NotifiedStates[r.key] = ahead.format()
 }
 
-// recordBefore implements planner.recordAhead for f's pending event, which can be nil.
+// recordBefore returns the record to store before the delivery of e, and whether it must be written. e is nil if no event is pending.
 func (r *recipient) recordBefore(f tracked, e *pendingEvent) (record, bool) {
 	if e == nil {
 		return record{}, false
 	}
 	since := f.record.entriesTime
-	if r.isFailing() && since.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
+	// Without a recorded time, the sink's summary supplies one. A failing sink needs a record, because the time of its summary is lost if
+	// the policy is recreated.
+	if r.isFailing() && since.IsZero() {
 		since = e.entriesSince
 	}
 	switch {
 	case e.IsAboutEntries() && since.Equal(f.record.entriesTime): // the history itself keeps the times of these changes
 		return record{}, false
 	case e.IsAboutEntries() && f.isRecorded:
+		// Only the time is added.
 		return r.ifChanged(f, f.record.state, since)
 	case e.IsAboutEntries():
+		// A record needs a state. No event about the state is pending, so the current one counts as known.
 		return r.ifChanged(f, f.current, since)
 	case e.known.isResolved() && e.Type != candorv1alpha1.EventResolved:
 		// If the Finding ends again before the delivery is confirmed, this record lets the sink receive that end.
@@ -84,7 +92,8 @@ func (r *recipient) recordBefore(f tracked, e *pendingEvent) (record, bool) {
 	}
 }
 
-// ifChanged returns f's record with the given values, and whether f lacks it under the sink's current key.
+// ifChanged returns f's record with the given values, and whether f lacks it under the sink's current key. An equal record under the key of
+// an earlier version does not count.
 func (r *recipient) ifChanged(f tracked, known state, entriesTime time.Time) (record, bool) {
 	_, hasCurrentKey := f.Status.NotifiedStates[r.key]
 	isStored := hasCurrentKey && known == f.record.state && entriesTime.Equal(f.record.entriesTime)
@@ -94,12 +103,14 @@ func (r *recipient) ifChanged(f tracked, known state, entriesTime time.Time) (re
 // addDecreases records each Finding that has become less severe since the sink was last notified. Sinks are never notified of a decrease,
 // but a later increase must count as an escalation.
 func (r *recipient) addDecreases(p *Plan, list []*candorv1alpha1.Finding) {
+	// The plan already writes a record for these Findings, which includes any decrease.
 	judged := sets.New(p.judged...)
 	for _, cached := range list {
 		if !r.selectsOwner(cached.Owner()) || judged.Has(cached.UID) {
 			continue
 		}
 		f := r.track(cached)
+		// A held severity has not decreased yet, because its return must be no escalation.
 		rank := max(f.current.rank(), history.HeldRank(f.Spec.History, r.now))
 		if f.current.isOpen() && rank < f.record.state.rank() {
 			f.record.state.status = rank.String()

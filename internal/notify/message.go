@@ -42,7 +42,7 @@ type Message struct {
 	liveSubjects sets.Set[string]
 	// announcing is set if the sink's status records the lines in News.
 	announcing announcing
-	// division is set if the message is a part of another one.
+	// division is set if the message is a part of one that the sink has rejected as too large.
 	division *division
 	// isFirst is true if a chat sink has accepted no message yet.
 	isFirst bool
@@ -55,7 +55,7 @@ type pendingEvent struct {
 	known, current state
 	// source is the cached Finding.
 	source *candorv1alpha1.Finding
-	// entriesSince is set if entries have changed after this time.
+	// entriesSince is the time after which entries have changed. It is zero if none has.
 	entriesSince time.Time
 	// omitsReturned is true if the sink assumes that the IDs that have returned were never gone.
 	omitsReturned bool
@@ -80,7 +80,8 @@ func (r *recipient) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.Eve
 		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
 		Owner: f.Owner(), URL: r.Page.Finding(f.Namespace, f.Name),
 	}
-	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
+	// A Finding can reach the same severity more than once, and a sink would drop the second event as a duplicate if the keys were equal.
+	if event == candorv1alpha1.EventEscalated {
 		e.Key = hash(e.Key, known.lastDecrease)
 	}
 	if event == candorv1alpha1.EventResolved {
@@ -92,11 +93,14 @@ func (r *recipient) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.Eve
 	}
 	if f.Spec.Evidence != nil {
 		for _, v := range f.Spec.Evidence.Exploited {
-			if event != candorv1alpha1.EventExploited || v.DateAdded > known.exploited || current.recurrences != known.recurrences {
+			// An Exploited event names only the exploits that are new to the sink. After a recurrence, all of them are.
+			isNewToSink := v.DateAdded > known.exploited || current.recurrences != known.recurrences
+			if event != candorv1alpha1.EventExploited || isNewToSink {
 				e.Exploited = append(e.Exploited, v.ID)
 			}
 		}
-		if len(e.Exploited) == len(f.Spec.Evidence.Exploited) { // otherwise, the omitted vulnerabilities are too old for this event
+		// The total counts further exploits that the Finding does not list. If a listed one is too old for this event, those are too.
+		if len(e.Exploited) == len(f.Spec.Evidence.Exploited) {
 			e.ExploitedTotal = f.Spec.Evidence.ExploitedTotal
 		}
 	}
@@ -133,6 +137,7 @@ func (r *recipient) storeSilent(p *Plan, events []pendingEvent) []pendingEvent {
 // addEvents puts events into as few messages as the sink's format allows.
 func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
 	format := sinkformat.FormatOf(r.Sink)
+	// Such a sink expects one request for each event about a whole Finding. Events about entries share a message in every format.
 	isSingle := format.IsSingle || r.Sink.Name == candorv1alpha1.WebhookSinkName
 	var batches [][]pendingEvent
 	var batch []pendingEvent
@@ -143,6 +148,7 @@ func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
 			continue
 		}
 		isTooLong := listed == maxEvents || changes+len(e.Entries) > maxChanges || len(ids)+len(e.Entries) > maxIDs
+		// Only a complete format lists every event and entry. The others shorten their lists, so only maxFindings limits them.
 		isFull := format.IsComplete && isTooLong
 		if isFull || len(batch) == maxFindings {
 			batches, batch, listed, changes, ids = append(batches, batch), nil, 0, 0, sets.New[string]()
@@ -162,6 +168,7 @@ func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
 	}
 }
 
+// withEvents returns m with the events, which must not be empty. The result has KindEntries if all of them are about entries.
 func (m Message) withEvents(events []pendingEvent) Message {
 	m.Kind, m.pending, m.Key = sinkformat.KindEntries, events, events[0].Key
 	m.Events = make([]sinkformat.Event, len(events))
@@ -181,7 +188,7 @@ func (m Message) withEvents(events []pendingEvent) Message {
 	return m
 }
 
-// Record marks m as delivered in the sink's status.
+// Record marks m as delivered in the sink's status. A time that is zero in the receipt keeps its stored value.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.GreetingTime = cmp.Or(m.receipt.GreetingTime, status.GreetingTime)
 	status.SummaryTime = cmp.Or(m.receipt.SummaryTime, status.SummaryTime)
@@ -192,14 +199,15 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
 	status.NotifiedSteps = m.recordSteps(status.NotifiedSteps)
-	if !m.receipt.LastOverviewTime.IsZero() {
+	if !m.receipt.LastOverviewTime.IsZero() { // An overview without concerns has an empty hash, which must replace the stored one.
 		status.LastOverviewTime = m.receipt.LastOverviewTime
 		status.ConcernsHash = m.receipt.ConcernsHash
 	}
 
 	status.Announcements = slices.Concat(status.Announcements, m.receipt.Announcements)
 	isSentDigest := m.Kind == sinkformat.KindDigest && !m.IsEmpty()
-	if m.IsAnnouncement() || isSentDigest { // nothing expires during an outage, and expiry alone causes no write
+	// Announcements expire only with a message, so that they outlast an outage, and their expiry costs no write of its own.
+	if m.IsAnnouncement() || isSentDigest {
 		status.Announcements = newerThan(status.Announcements, announcementLifetime, m.Time)
 	}
 	if m.IsAnnouncement() {
@@ -230,6 +238,7 @@ func (e pendingEvent) stateAfter(now time.Time) FindingState {
 	if e.isAboutSuppressions() {
 		return newFindingState(e.source, e.stateKey, e.suppressedUntil.format())
 	}
+	// The record keeps what the sink knows from held IDs, so that their return is no event.
 	current := keepHeld(e.known, e.current, e.source, now)
 	switch {
 	case !current.isOpen():

@@ -19,7 +19,8 @@ import (
 type news struct {
 	lines []sinkformat.NewsLine
 	// events holds the events that the lines or the next daily message cover.
-	events          []pendingEvent
+	events []pendingEvent
+	// coversDeadlines is true if the delivery advances the time up to which the sink was notified of deadlines.
 	coversDeadlines bool
 	// completeUntil is the time of the first change that the lines lack, because its Finding could not be read.
 	completeUntil time.Time
@@ -31,6 +32,7 @@ type news struct {
 func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
 	all := c.newSurvey(list)
 	if c.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
+		// The search for deadlines needs the IDs of these Findings, which are cheaper to read together.
 		all.prefetch(func(f *candorv1alpha1.Finding) bool { return stateOf(&f.Status).stage() != onTime })
 	}
 
@@ -38,7 +40,7 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	result := news{wait: maxWait, completeUntil: c.now}
 	delay := all.deadlineDelay(pending)
 	for _, e := range pending {
-		if delay > 0 && e.isOnlyAboutDeadline() {
+		if delay > 0 && e.isOnlyAboutDeadline() { // The event stays pending, and shares a message with the deadlines that follow.
 			continue
 		}
 		details, isRead := c.read(e.source)
@@ -58,10 +60,11 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
 	all.addUnrecorded(known, changes.allClears(known), list)
 	sent := c.announcedByID(nil)
+	// deferred has the Findings with a change that is not sent at once.
 	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id], sent[key.id]) })
 	deferred = deferred.Union(deadlines.addTo(changes, known))
 	all.addAffected(changes)
-	if all.isIncomplete {
+	if all.isIncomplete { // The sink may know any of the IDs from the Finding that could not be read, so all lines wait.
 		return news{wait: changingRecheck}
 	}
 	result.lines = changes.lines()
@@ -85,6 +88,7 @@ func (c chatPlanner) wantsNewIDs(e pendingEvent, notified position) bool {
 	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated, candorv1alpha1.EventSuppressionEnded:
 		return true
 	default:
+		// The event has another type if the Finding has changed again, or has ended, before the sink received Created.
 		hasMissedCreation := notified.isNew && c.subscribesTo(candorv1alpha1.EventCreated)
 		return hasMissedCreation || c.subscribesTo(candorv1alpha1.EventNewEntries)
 	}
@@ -111,6 +115,7 @@ func (c chatPlanner) addNews(p *Plan, n news, single []pendingEvent) {
 	for _, e := range c.storeSilent(p, single) {
 		events = append(events, e.withCauses())
 	}
+	// A line about a deadline can have no event, so the lines supply the key unless withEvents replaces it.
 	m := c.newMessage(sinkformat.KindEntries, key...)
 	if len(events) > 0 {
 		m = m.withEvents(events)

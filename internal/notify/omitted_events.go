@@ -39,6 +39,7 @@ func (c chatPlanner) forDigest() chatPlanner {
 	}
 	all := *c.recipient
 	all.Sink.Events = append(slices.Clip(changeEvents), candorv1alpha1.EventEntriesFixed)
+	// Until the first digest, LastDigestTime is the time of the summary.
 	if c.status.LastDigestTime.After(c.status.SummaryTime.Time) {
 		all.digested = c.status.LastDigestTime.Add(-digestOverlap)
 		all.summarized = later(all.summarized, all.digested)
@@ -53,6 +54,7 @@ func (c chatPlanner) judgeForDigest(f tracked) *pendingEvent {
 	}
 	all := c.forDigest()
 	e := all.judgeByID(f).event
+	// digestDeferral finds a deadline without a stored deferral, and the last digest stands for the changes up to digested.
 	if e == nil || e.isOnlyAboutDeadline() || !e.Time.After(all.digested) {
 		return nil
 	}
@@ -68,11 +70,12 @@ func (c chatPlanner) digestDeferral(f *candorv1alpha1.Finding) deferral {
 	if stored.record.deferral.isSet() || !c.leavesChangesToDigest() || receivesDeadlines || stored.current.stage() == onTime {
 		return stored.record.deferral
 	}
+	// The sink knows all of f's history, so the comparison finds only the deadlines since the last digest.
 	return deferral{notified: position{time: EntriesTime(f)}, time: c.status.LastDigestTime.Time}
 }
 
-// renameOmittedNews renames the daily changes that are news to the sink, such as a first sighting that would read "also found". It returns
-// false if a Finding could not be read. before must have the positions of the deferrals.
+// renameOmittedNews gives a daily change the name that it would have had at once, if the sink omits that event. Otherwise, an ID's first
+// appearance would read "also found". It returns false if a Finding could not be read. before must have the positions of the deferrals.
 func (c chatPlanner) renameOmittedNews(changes *changeSet, before *survey, list []*candorv1alpha1.Finding, sent map[string]announced) bool {
 	known := before.lookUp(changes.ids())
 	before.addUnrecorded(known, changes.allClears(known), list)
@@ -115,7 +118,7 @@ func (c chatPlanner) omittedChange(daily sinkformat.NewsChange, sent announced) 
 func (c chatPlanner) addOmittedEvents(m *Message, list []*candorv1alpha1.Finding) bool {
 	all := c.forDigest()
 	judge := func(f tracked) verdict {
-		if isSentByID(f.Finding) || c.judge(f).event != nil {
+		if isSentByID(f.Finding) || c.judge(f).event != nil { // The lines cover f's IDs, or the sink receives f's event at once.
 			return verdict{}
 		}
 		return all.judge(f)

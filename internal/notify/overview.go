@@ -30,7 +30,7 @@ type overview struct {
 	todo    nextstep.List
 }
 
-// setFirstSteps turns a summary into a plan. It returns false if a Finding could not be read.
+// setFirstSteps adds the overview and the most urgent tasks to a chat sink's summary. It returns false if a Finding could not be read.
 func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) bool {
 	o := c.newOverview(list)
 	for _, alike := range c.groupAlike(list, c.now) {
@@ -40,7 +40,7 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 		}
 		// The summary also stands for the IDs that the latest scan lacks, because their return is not announced.
 		groups := slices.DeleteFunc(c.selectedGroups(whole), func(g ratedGroup) bool { return !g.IsPresent(c.now) })
-		if !isMissingScan(whole) {
+		if !isMissingScan(whole) { // The line about the scans counts these containers, which have failed no check.
 			countOpen(o.progressOf(whole), groups, len(alike))
 		}
 		c.addOpen(o, alike, groups)
@@ -51,7 +51,8 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 	m.receipt.LastOverviewTime = metav1.NewTime(c.now)
 	m.receipt.ConcernsHash = hashConcerns(m.ListConcerns())
 
-	// The summary also stands for the steps that it omits. Otherwise, a backlog would count as changes for days.
+	// The summary also stands for the steps that it omits. Otherwise, a backlog would count as changes for days. An ending is
+	// recorded only if the summary lists it, so that the first digest reports the others.
 	for _, f := range c.listFollowUps(firstUpdateOf(m.Steps)) {
 		if !f.isEnding || slices.ContainsFunc(m.Steps, f.todo.IsSame) {
 			m.stepRecords = append(m.stepRecords, f.stepRecord)
@@ -63,7 +64,7 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 // setProgress turns a daily message into a digest, or leaves it empty on a quiet day. It returns false if a Finding or the reports could
 // not be read.
 func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) bool {
-	if c.Scanner != nil && c.Scanner.IsStarting() {
+	if c.Scanner != nil && c.Scanner.IsStarting() { // The manager is still reading the reports, so the count of scans would be too low.
 		return false
 	}
 	o, since := c.newOverview(list), c.digestStart()
@@ -97,7 +98,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	m.receipt.ConcernsHash = facts.concernsHash
 	m.receipt.LastOverviewTime = metav1.NewTime(c.now)
 
-	if !c.isDigestNeeded(facts) {
+	if !c.isDigestNeeded(facts) { // The empty message is not sent, but its receipt still starts the next interval.
 		m.Digest = nil
 		m.Overview = nil
 		m.Steps = nil
@@ -106,6 +107,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	return true
 }
 
+// newOverview counts what the cached Findings show. Others counts the open Findings whose IDs are not counted, such as exposed secrets.
 func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
 	o := &overview{Overview: &sinkformat.Overview{HasExploitData: c.HasExploitData}, updates: nextstep.NewIndex(c.Updates, time.Time{})}
 	o.ExploitOutages = c.ExploitOutages
@@ -132,7 +134,8 @@ func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
 func (c chatPlanner) addOpen(o *overview, alike []*candorv1alpha1.Finding, groups []ratedGroup) {
 	if isVulnerability(alike[0]) {
 		v := c.viewerOf(alike[0])
-		stored := min(v.filter.MinRank, cmp.Or(v.filter.MinExploitedRank, v.filter.MinRank)) // a sink's own minimum can be lower
+		// The overview states which IDs it omits. A sink's own minimum can be below the policy's, but Findings store no such ID.
+		stored := min(v.filter.MinRank, cmp.Or(v.filter.MinExploitedRank, v.filter.MinRank))
 		o.Omitted.Unfixed, o.Omitted.Below = v.filter.IgnoreUnfixed, max(v.minExploitedRank, stored)
 	}
 	for _, f := range alike {
@@ -183,6 +186,7 @@ func (c chatPlanner) groupAlike(list []*candorv1alpha1.Finding, since time.Time)
 			continue
 		}
 		h := f.Spec.History
+		// A history's digest is a hash of its open entries, and is empty without any.
 		key := [2]string{f.Spec.Source.Provider, h.Digest}
 		switch i, isKnown := indexes[key]; {
 		case h.ChangeTime.After(since), isPast(f.Status.DueTime, c.now), history.HeldRank(h, c.now) != findings.Unknown:
@@ -266,6 +270,7 @@ func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) 
 	}
 }
 
+// countShortLived counts the short-lived workloads that have ended after since. A digest shows this number instead of their changes.
 func (c chatPlanner) countShortLived(list []*candorv1alpha1.Finding, since time.Time) int {
 	workloads := sets.New[[3]string]()
 	for _, f := range list {

@@ -29,6 +29,7 @@ func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, own
 	case !sink.OtherOwners:
 		return false
 	}
+	// OtherOwners selects the owners that no sink of the policy lists.
 	for i := range p.Spec.Sinks {
 		if slices.Contains(p.Spec.Sinks[i].Owners, owner) {
 			return false
@@ -49,7 +50,7 @@ func (t Target) UnmatchedOwners(list []*candorv1alpha1.Finding) []string {
 	return sets.List(unmatched)
 }
 
-// setOwnerNamespaces lets the messages for a team recommend commands that the team may run.
+// setOwnerNamespaces lists the namespaces of the sink's owners in each message, so that it can recommend commands that the team may run.
 func (t Target) setOwnerNamespaces(messages []Message, list []*candorv1alpha1.Finding) {
 	if len(messages) == 0 || len(t.Sink.Owners) == 0 {
 		return
@@ -84,6 +85,7 @@ func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
 	if !hasChanged {
 		return "", time.Time{}
 	}
+	// Candor writes this annotation. An invalid value results in the zero time, as if the owner had never changed.
 	changed, _ := time.Parse(time.RFC3339, text)
 	return f.Annotations[candorv1alpha1.AnnotationPreviousOwner], changed
 }
@@ -94,7 +96,8 @@ func (r *recipient) isReassigned(f *candorv1alpha1.Finding) bool {
 	return changed.After(r.summarized) && !r.selectsOwner(previous) && verify.IsOpen(f.Status.VerificationOutcome)
 }
 
-// isNewOnlyToOwner is like isReassigned for a Finding that the sink has not received. Its owner may have changed twice.
+// isNewOnlyToOwner reports whether a Finding that the sink has not received is new to it because of a change of owner. isReassigned is not
+// enough: f stores only one previous owner, which after two changes can be one that the sink selects too.
 func (r *recipient) isNewOnlyToOwner(f *candorv1alpha1.Finding) bool {
 	_, changed := ownerChange(f)
 	isOlderThanSummary := changed.After(r.summarized) && !f.Status.FirstSeenTime.After(r.summarized)
@@ -110,8 +113,10 @@ func (e pendingEvent) asReassigned() pendingEvent {
 	return e
 }
 
-// awaitsOwner reports whether f's owner is not known yet, because spec.ownerLabel was set only just now.
+// awaitsOwner reports whether f's owner is not known yet, because the OperatingPolicy's spec.ownerLabel was set only just now.
 func (r *recipient) awaitsOwner(f *candorv1alpha1.Finding) bool {
+	// An empty owner can also mean that f has none. Candor sets the severity label of an open Finding whenever it has looked for the owner,
+	// so only a missing severity label shows that it has not.
 	isLabeled := f.Labels[candorv1alpha1.LabelSeverity] != ""
 	return r.HasOwners && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && r.selectsProvider(f)
 }
@@ -121,6 +126,7 @@ func (t Target) OwnUpdates(updates []candorv1alpha1.ImageUpdate, list []*candorv
 	if !SelectsByOwner(&t.Sink) || len(updates) == 0 {
 		return updates
 	}
+	// The key is a Finding's namespace and name. A container without a Finding in list belongs to no owner of the sink.
 	isOwn := map[[2]string]bool{}
 	for _, f := range list {
 		isOwn[[2]string{f.Namespace, f.Name}] = SelectsOwner(t.Policy, &t.Sink, f.Owner())
@@ -147,6 +153,7 @@ func DropForeignStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.Sign
 				continue
 			}
 			delete(f.Status.NotifiedStates, StateKey(p, sink.Name))
+			// Only the sinks of a ClusterSignalPolicy receive Suppressed events, which have a record under a second key.
 			if policy.IsCluster(p) {
 				delete(f.Status.NotifiedStates, suppressedKey(p, sink.Name))
 			}
