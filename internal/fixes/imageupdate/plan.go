@@ -182,7 +182,7 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []in
 		switch c := &status.Candidates[i]; {
 		case len(Pairs(*c)) == 0, IsFarOlder(*c), isOnlyNamed(status, c):
 			// The first two get their verdicts without a scan, and addLaterReleases plans the third.
-		case c.Version() == PinnedTag(status):
+		case c.Version() == PinnedTag(status) && !IsRolledBack(c):
 			pinned = append(pinned, i)
 		case slices.Contains(OtherVersions(status), c.Version()):
 			ofOthers = append(ofOthers, i)

@@ -59,6 +59,16 @@ func TestScansStopAtACandidateThatRemovesAllThatHasAFix(t *testing.T) {
 	}
 }
 
+func TestAMergedVersionMakesNoScanNeedlessAfterItsRollback(t *testing.T) {
+	trial := newTrial([3]string{})
+	trial.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestMerged, Tag: "2"}
+	trial.Status.Candidates[1].Rollback = &candorv1alpha1.WorkloadRollback{}
+
+	g := NewWithT(t)
+	g.Expect(trial.scan()).To(HavePrefix("3"))
+	g.Expect(trial.Status.Proposal).To(haveTag("3"))
+}
+
 func TestAVerdictIsRenewedOnlyIfItCanBeUsed(t *testing.T) {
 	changes := map[string]func(*trial){
 		"unfixed": func(t *trial) { t.Spec.EntriesHash = "other" },

@@ -4,6 +4,7 @@
 package nextstep
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -29,7 +30,11 @@ func TestNoStepRecommendsAVersionAfterItsRollback(t *testing.T) {
 		"while Git has it":      {merged + manualSync + "proposal: {" + rollback + "}", "Declined", "^" + wentBack + ", so .* deploy it yourself.$"},
 		"after a revert in Git": {reverted + "proposal: {" + rollback + "}", "Declined", "^" + wentBack + ", so .* apply URL again.$"},
 		"with a later version":  {"proposal: {tag: 1.0.2}, candidates: [{" + rollback + "}]", "Proposed", "Review the update, because " + wentBack},
-		"without a rollback":    {merged + "proposal: {tag: 1.0.1}", "Merged", "was merged"},
+		"with a later version, while Git has it": {
+			strings.Replace(merged, "PullRequestMerged", "ImageNotInGit", 1) + "proposal: {tag: 1.0.2}, candidates: [{" + rollback + "}]",
+			"Proposed", "^Revert URL, because",
+		},
+		"without a rollback": {merged + "proposal: {tag: 1.0.1}", "Merged", "was merged"},
 	} {
 		u := parseUpdate(t, test.status)
 		NewWithT(t).Expect(Of(u).Describe(noon)).To(MatchRegexp(test.step), name)

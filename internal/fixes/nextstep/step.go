@@ -213,6 +213,9 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 		return newStep(NeedsPerson, candorv1alpha1.ReasonProposed, own("Deploy the new version."))
 	case AwaitsRollout(u):
 		return stepOfRollout(u)
+	case isMergeUndone(u) && condition.Reason == candorv1alpha1.ReasonImageNotInGit:
+		return newStep(NeedsPerson, string(candorv1alpha1.ObjectionRolledBack), own("Revert "), linkTo(pr.URL),
+			own(", because Candor opens the next pull request only if Git sets the running version."))
 	case advice != nil && condition.Reason == candorv1alpha1.ReasonImageNotInGit: // Git does not name an image that an operator chooses
 		return stepOfAdvice(advice)
 	default:

@@ -14,8 +14,7 @@ import (
 // AwaitsRollout reports whether Git has a version that Candor has proposed, while the cluster still runs the vulnerable one.
 func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 	offer := imageupdate.WithLinkedOffer(u).Status.Offer()
-	isMergeUndone := isMerged(u) && imageupdate.IsRolledBack(imageupdate.FindVersion(u, u.Status.PullRequest.Tag))
-	if isMergeUndone || imageupdate.IsRolledBack(offer) {
+	if isMergeUndone(u) || imageupdate.IsRolledBack(offer) {
 		return false
 	}
 
@@ -33,6 +32,11 @@ func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 
 func isMerged(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestMerged
+}
+
+// isMergeUndone reports whether a workload has gone back from a merged version, whose revert Candor has not seen in Git.
+func isMergeUndone(u *candorv1alpha1.ImageUpdate) bool {
+	return isMerged(u) && imageupdate.IsRolledBack(imageupdate.FindVersion(u, u.Status.PullRequest.Tag))
 }
 
 // stepOfRollout is for a version that Git already has.
