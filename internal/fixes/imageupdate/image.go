@@ -97,7 +97,17 @@ func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1
 // needsUpdate reports whether f is an open, unsuppressed Finding about an image. It includes stale Findings, so that a scanner outage does
 // not close pull requests, unless they were resolved before the outage. IsManaged excludes a Finding that Candor has not created.
 func needsUpdate(f *candorv1alpha1.Finding) bool {
-	isPresent := f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved
+	isPresent := f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || isLastKnown(&f.Spec)
 	return isPresent && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Repository != "" &&
 		findings.IsManaged(f) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
+}
+
+// isLastKnown reports whether a stale Finding's image may still run. After a move to a system that the scanner cannot check, the Finding
+// keeps the evidence about the earlier image, which needs no update.
+func isLastKnown(spec *candorv1alpha1.FindingSpec) bool {
+	if spec.Observed != candorv1alpha1.OutcomeStale || spec.WasResolved || spec.Evidence == nil {
+		return false
+	}
+	ran := spec.Tracking.Images // the latest is first
+	return len(ran) == 0 || Name(ran[0]) == Name(spec.Evidence.Artifact)
 }

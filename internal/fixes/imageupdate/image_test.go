@@ -48,6 +48,8 @@ func TestOnlyAPresentOrLastKnownImageNeedsAnUpdate(t *testing.T) {
 	checkExamples(t, parse, needsUpdate, []example{
 		{true, image + "observed: Stale"},
 		{false, image + "observed: Stale, wasResolved: true"},
+		{true, image + "observed: Stale, tracking: {images: [{repository: web}, {repository: web, digest: earlier}]}"},
+		{false, image + "observed: Stale, tracking: {images: [{repository: web, digest: later}, {repository: web}]}"},
 		{false, "observed: StillPresent"},
 		{false, "observed: StillPresent, evidence: {}"},
 	})
