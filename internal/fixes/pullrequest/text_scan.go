@@ -57,13 +57,21 @@ func (d Description) writeSummary(b *strings.Builder) {
 	if note := d.describeUnconfirmed(p); note != "" {
 		fmt.Fprintf(b, "**%s** Check in the publisher's release notes that this version has the fixes.\n\n", note)
 	}
+	if rollback := imageupdate.FindLatestRollback(d.Update); rollback != nil {
+		fmt.Fprintf(b, "**Review this update, because a workload went back from %s.**\n\n", code(cmp.Or(rollback.From.Tag, rollback.From.Digest)))
+	}
 	if imageupdate.IsTradeOff(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added, false)
 		b.WriteString("\n### Change\n\n")
 		return
 	}
-	fmt.Fprintf(b, "**%s removes %s.** ", subject, d.count(p.Removed))
+
+	verb := "removes"
+	if p.Unconfirmed != nil {
+		verb = "appears to remove"
+	}
+	fmt.Fprintf(b, "**%s %s %s.** ", subject, verb, d.count(p.Removed))
 	switch {
 	case !isEmpty(p.Added):
 		fmt.Fprintf(b, "It adds %s.\n\n", d.count(p.Added))

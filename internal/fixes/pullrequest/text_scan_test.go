@@ -4,6 +4,7 @@
 package pullrequest
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -25,5 +26,23 @@ func TestATextStatesTheAgeOfTheImage(t *testing.T) {
 		g, c := NewWithT(t), &candorv1alpha1.Candidate{}
 		g.Expect(yaml.UnmarshalStrict([]byte("{verdict: Better, scanTime: '2026-12-01T12:00:00Z', "+fields+"}"), c)).To(Succeed())
 		g.Expect(describeEarlyUpdate(c)+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
+	}
+}
+
+func TestASummaryStatesWhatNeedsAReview(t *testing.T) {
+	const proposal = "status: {proposal: {tag: 1.0.2, verdict: Better, removed: {total: 2}"
+	for name, test := range map[string]struct{ update, want string }{
+		"a plain gain":         {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + "}}", "^\\*\\*`web 1.0.2` removes 2"},
+		"unconfirmed removals": {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + ", unconfirmed: {total: 1}}}", "appears to remove 2"},
+		"an earlier rollback": {
+			"spec: {image: {repository: web, tag: 1.0.0}, rollbacks: [{from: {tag: 1.0.1}}]}, " + proposal + "}}", "went back from `1.0.1`",
+		},
+	} {
+		g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+		g.Expect(yaml.UnmarshalStrict([]byte("{"+test.update+"}"), u)).To(Succeed(), name)
+
+		var summary strings.Builder
+		Description{Update: u}.writeSummary(&summary)
+		g.Expect(summary.String()).To(MatchRegexp(test.want), name)
 	}
 }
