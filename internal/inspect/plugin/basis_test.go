@@ -242,7 +242,11 @@ func TestAStaleFindingIsNoAllClearAndBlamesOnlyAScannerWithoutAReport(t *testing
 
 	s.items = append(s.items, *builder.VulnerabilityReport("team-a", "StatefulSet", "app", "nginx", []any{}, builder.UpdatedAt(noon.Add(-time.Hour))))
 	_, messages = s.run(t, "top", "-n=team-a")
-	g.Expect(messages).To(And(ContainSubstring("The containers are scanned"), Not(ContainSubstring("Check that the scanner is running"))))
+	g.Expect(messages).To(And(ContainSubstring("have current reports"), Not(ContainSubstring("Check that the scanner is running"))))
+
+	s.items[len(s.items)-1].Object["report"].(map[string]any)["os"] = map[string]any{"family": "redhat", "name": "10.0"}
+	_, messages = s.run(t, "top", "-n=team-a")
+	g.Expect(messages).To(And(ContainSubstring("0 of 1 container"), Not(ContainSubstring("Check that the scanner is running"))))
 }
 
 func TestAnEmptyAnswerNamesItsFilter(t *testing.T) {

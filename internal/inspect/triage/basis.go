@@ -294,19 +294,19 @@ func (b Basis) DescribeStale() string {
 		including = fmt.Sprintf(" (%d of them exploited)", len(exploited))
 	}
 	nextStep := "Check that the scanner is running."
-	if b.scansAllStale() {
-		nextStep = "The containers are scanned. For the reason, run: kubectl candor why FINDING"
+	if b.hasReportsForAllStale() {
+		nextStep = "The containers have current reports. For the reason, run: kubectl candor why FINDING"
 	}
 	return fmt.Sprintf("The scanner no longer confirms the vulnerabilities of %s%s. Candor shows them as last known. %s",
 		findings.FormatCount(len(b.Stale), "stale Finding"), including, nextStep)
 }
 
-// scansAllStale reports whether the container of each stale Finding is known to be scanned.
-func (b Basis) scansAllStale() bool {
+// hasReportsForAllStale reports whether the scanner is known to have a current report about the container of each stale Finding.
+func (b Basis) hasReportsForAllStale() bool {
 	// All identities get the same provider, so that only their containers are compared.
 	scanned, unscanned := sets.New[findings.Identity](), sets.New[findings.Identity]()
 	for i := range b.Containers {
-		if c := &b.Containers[i]; c.Cause == "" {
+		if c := &b.Containers[i]; c.Cause == "" || c.Cause == coverage.UnsupportedOS {
 			scanned.Insert(c.Identity(coverage.Provider))
 		} else { // another cluster can have a container with the same name
 			unscanned.Insert(c.Identity(coverage.Provider))

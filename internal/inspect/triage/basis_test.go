@@ -120,7 +120,7 @@ func TestTheWarningAboutStaleFindingsCountsUnsuppressedVulnerabilities(t *testin
 		*webFinding(scanned(-2, high("A")), staleSince(-1), fromProvider("trivy/config")),
 		*webFinding(scanned(-2, high("A")), staleSince(-1), withSpec("wasResolved: true")),
 	})
-	g.Expect(basis.Warnings()).To(ConsistOf(match.Substrings("1 stale Finding.", "are scanned")))
+	g.Expect(basis.Warnings()).To(ConsistOf(match.Substrings("1 stale Finding.", "have current reports")))
 
 	withExploits("A")(basis.Stale[0])
 	basis.Containers = append(basis.Containers, containerIn("team-a", coverage.NeverScanned)) // in another cluster
