@@ -39,7 +39,7 @@ func (l *listLogger) logResult(ctx context.Context, resource string, err error) 
 	switch {
 	case reason == last:
 	case err != nil:
-		log.Info("Failed to list pipelines or collectors in Fleet Management, retrying", "reason", reason, "error", err.Error())
+		log.Info("Failed to list pipelines or collectors in Fleet Management, retrying", "reason", reason, "error", withoutResponse(err).Error())
 	default:
 		log.Info("Fleet Management is responding again")
 	}

@@ -5,6 +5,8 @@ package fleetmanagement
 
 import (
 	"errors"
+	"fmt"
+	"net/http"
 	"testing"
 
 	"github.com/go-logr/logr/funcr"
@@ -39,4 +41,13 @@ func TestIncompleteCredentialsAreLoggedAndAbsentOnesAreNot(t *testing.T) {
 		new(listLogger).logResult(ctx, "pipelines", &fault.Fault{Kind: fault.Wait, Reason: "NoCredentials", Err: err})
 		NewWithT(t).Expect(lines).To(Equal(want), "with the username %q", username)
 	}
+}
+
+func TestAListErrorIsLoggedWithoutTheResponseThatPausedRequests(t *testing.T) {
+	line := ""
+	ctx := logf.IntoContext(t.Context(), funcr.New(func(_, args string) { line = args }, funcr.Options{}))
+	cause := &fleetclient.Error{Procedure: "CreatePipeline", Status: http.StatusBadGateway, Message: "password = hunter2"}
+
+	new(listLogger).logResult(ctx, "pipelines", fmt.Errorf("requests are paused after a failure: %w", cause))
+	NewWithT(t).Expect(line).To(And(ContainSubstring("502"), Not(ContainSubstring("hunter2"))))
 }
