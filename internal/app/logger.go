@@ -7,9 +7,27 @@ import (
 	"slices"
 
 	"github.com/go-logr/logr"
+	"github.com/go-logr/zapr"
+	"go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	ctrlzap "sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
+
+// newUnsampledLogger returns a logger that writes every line, because a line can be the only record of an action. controller-runtime wraps
+// the core in a sampler, which drops most lines beyond 100 a second, and has no option against that.
+func newUnsampledLogger(options *ctrlzap.Options) logr.Logger {
+	var unsampled zapcore.Core
+	remember := zap.WrapCore(func(core zapcore.Core) zapcore.Core {
+		unsampled = core
+		return core
+	})
+	restore := zap.WrapCore(func(zapcore.Core) zapcore.Core { return unsampled })
+
+	log := ctrlzap.NewRaw(ctrlzap.UseFlagOptions(options), ctrlzap.RawZapOpts(remember))
+	return zapr.NewLogger(log.WithOptions(restore))
+}
 
 // withLazyValues returns a logger that encodes its values only when it writes a line. Each reconciliation creates several loggers, and
 // hardly any writes a line.

@@ -5,6 +5,7 @@ package app
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -14,6 +15,20 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
+
+func TestABurstLosesNoLine(t *testing.T) {
+	const deletions = 1000
+	var output strings.Builder
+	var options Options
+	options.zap.DestWriter = &output
+
+	log := options.Logger()
+	for range deletions {
+		log.Info("Deleted a Finding")
+		log.V(1).Info("Only for debugging")
+	}
+	NewWithT(t).Expect(strings.Count(output.String(), "\n")).To(Equal(deletions))
+}
 
 func TestLazyValuesDoNotChangeTheLog(t *testing.T) {
 	write := func(wrap func(logr.Logger) logr.Logger) (lines []string) {

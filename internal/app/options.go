@@ -410,7 +410,7 @@ func (o *Options) validateControllers() error {
 }
 
 // Logger returns a logger with the configured level and format.
-func (o *Options) Logger() logr.Logger { return withLazyValues(zap.New(zap.UseFlagOptions(&o.zap))) }
+func (o *Options) Logger() logr.Logger { return withLazyValues(newUnsampledLogger(&o.zap)) }
 
 // Flags calls visit for every flag, in lexicographical order.
 func Flags(visit func(*flag.Flag)) {
