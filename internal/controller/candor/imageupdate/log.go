@@ -16,7 +16,7 @@ import (
 
 // scanLog returns the logger for the scan of one of the images in status.scan.
 func scanLog(ctx context.Context, u *candorv1alpha1.ImageUpdate, container string) logr.Logger {
-	cause := "a candidate needs a verdict"
+	cause := "a candidate has no verdict, or needs a new one"
 	if isRunning := len(scan.CandidatesOf(u, container)) > 0; isRunning {
 		cause = "the candidates are compared with a recent scan of the running image"
 	}

@@ -89,17 +89,11 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 		request.Image = imageupdate.Reference(images[container])
 		request.Tag = images[container].Tag
 		request.IsRunning = len(scan.CandidatesOf(u, container)) > 0
-		log := scanLog(ctx, u, container)
 		s.runner.Start(s.workers.lifetime, requestKey(u, container), apiscan.Task{
 			ScanRequest: request,
-			Authorize: func(ctx context.Context) error {
-				err := s.authorize(ctx, u, settings, images[container])
-				if err == nil {
-					log.Info("Requested a scan")
-				}
-				return err
-			},
-			OnDone: func() { s.workers.wake(client.ObjectKeyFromObject(u)) },
+			Log:         scanLog(ctx, u, container),
+			Authorize:   func(ctx context.Context) error { return s.authorize(ctx, u, settings, images[container]) },
+			OnDone:      func() { s.workers.wake(client.ObjectKeyFromObject(u)) },
 		})
 	}
 	return nil

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/findings"
@@ -70,6 +71,8 @@ type Result struct {
 // Task describes a scan to start.
 type Task struct {
 	findings.ScanRequest
+	// Log gets a line when the request is sent.
+	Log logr.Logger
 	// Authorize runs before the request, and prevents it by returning an error.
 	Authorize func(context.Context) error
 	// OnDone is called when the scan has a result, or was denied.
@@ -137,6 +140,8 @@ func (r *Runner) run(ctx context.Context, s *scan, task Task) (*findings.Report,
 		return nil, err
 	}
 	defer connection.Client.CloseIdleConnections()
+
+	task.Log.Info("Requested a scan")
 	return r.api.Scan(ctx, connection, task.ScanRequest)
 }
 

@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
 	"k8s.io/utils/clock"
 
@@ -73,6 +74,22 @@ func TestScansAreAuthorizedLimitedAndForgotten(t *testing.T) {
 		g.Expect(progress.Result.Report).NotTo(BeNil())
 		wait(retention)
 		g.Expect(r.scans).To(BeEmpty())
+	})
+}
+
+func TestAScanThatWaitsForASlotIsNotLogged(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var lines atomic.Int32
+		log := funcr.New(func(_, _ string) { lines.Add(1) }, funcr.Options{})
+		r := newRunner(&slowAPI{})
+		for i := range maxRequests + 1 {
+			r.Start(t.Context(), strconv.Itoa(i), Task{Log: log, Authorize: func(context.Context) error { return nil }, OnDone: func() {}})
+		}
+
+		synctest.Wait()
+		NewWithT(t).Expect(lines.Load()).To(BeEquivalentTo(maxRequests))
+		wait(time.Minute)
+		NewWithT(t).Expect(lines.Load()).To(BeEquivalentTo(maxRequests + 1))
 	})
 }
 
