@@ -13,6 +13,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -88,6 +89,8 @@ type Reconciler struct {
 	memories sync.Map
 	// policyMemories maps a SinkKey without a sink to the *policyMemory.
 	policyMemories sync.Map
+	// electionTime is the Unix time at which this replica became the leader.
+	electionTime atomic.Int64
 }
 
 // Reconcile sends all notifications that are due for a sink.
@@ -302,7 +305,7 @@ func (r *Reconciler) newDelivery(
 	plan := target.Plan(list, now)
 	return &delivery{
 		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,
-		unmatchedOwners: target.UnmatchedOwners(list), knownUpdates: plan.KnownUpdates,
+		unmatchedOwners: target.UnmatchedOwners(list), knownUpdates: plan.KnownUpdates, firing: firingAlerts{},
 	}
 }
 

@@ -56,8 +56,8 @@ type sinkMemory struct {
 	acceptedParts sets.Set[[sha256.Size]byte]
 	// deferredRetryTime is the time of the next attempt to send status.deferredMails.
 	deferredRetryTime time.Time
-	// firing stands for the alerts of the last complete delivery. It is nil if there has been none since the manager started.
-	firing *firingAlerts
+	// firing holds the alerts of the last complete delivery. It is nil if there has been none since the manager started.
+	firing firingAlerts
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -86,7 +86,7 @@ type delivery struct {
 	hasAccepted bool
 	// dispensable holds the rejected summaries and digests, or their parts, that are not recorded yet.
 	dispensable []notify.Message
-	// firing stands for the alerts that the sink has accepted.
+	// firing holds the alerts that the sink has accepted.
 	firing firingAlerts
 }
 
@@ -216,7 +216,7 @@ func (r *Reconciler) deliver(
 		return d.rejection
 	}
 
-	logChangedAlerts(ctx, target, m)
+	r.logChangedAlerts(ctx, target, m)
 	logRecovery(ctx, target, d)
 	return nil
 }

@@ -7,6 +7,8 @@ import (
 	"context"
 	"fmt"
 	"hash/fnv"
+	"path"
+	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -49,6 +51,9 @@ func (r *Reconciler) messageLog(ctx context.Context, message sinkformat.Message)
 	if images.Delete(""); len(images) > 0 {
 		log = log.WithValues("images", sets.List(images))
 	}
+	if kinds := listKinds(message); len(kinds) > 0 {
+		log = log.WithValues("kinds", kinds)
+	}
 	return log
 }
 
@@ -62,40 +67,85 @@ func (r *Reconciler) readImage(ctx context.Context, key client.ObjectKey) string
 	return imageupdate.DescribeImage(f.Spec.Evidence.Artifact)
 }
 
-// firingAlerts identifies a set of firing alerts, in whatever order and messages they were sent.
-type firingAlerts struct {
-	count int
-	// sum is the sum of the hashes of their labels.
-	sum uint64
+// listKinds returns what a message reports: the types of its events, the states of its steps with their reasons, and withdrawals.
+func listKinds(message sinkformat.Message) []string {
+	const withdrawn = "Withdrawn"
+	kinds := sets.New[string]()
+
+	for _, e := range message.Events {
+		kinds.Insert(string(e.Type))
+	}
+	for _, u := range message.Updates {
+		kinds.Insert(string(candorv1alpha1.EventUpdateProposed))
+		if len(u.Withdrawals) > 0 {
+			kinds.Insert(withdrawn)
+		}
+	}
+	for _, todo := range message.Steps {
+		if todo.Withdrawal != nil {
+			kinds.Insert(withdrawn)
+		} else if step := todo.Update; step != nil {
+			kinds.Insert(path.Join(string(step.State), step.Reason))
+		}
+	}
+	return sets.List(kinds)
 }
 
-func (f *firingAlerts) add(alerts []sinkformat.Alert) {
+// alertID identifies an alert. Findings store no state for Alertmanager, so only the manager's memory knows which alerts have fired.
+type alertID struct {
+	// finding has no name in the alert about a budget.
+	finding klog.ObjectRef
+	// labels is a hash.
+	labels uint64
+}
+
+// firingAlerts maps alerts to the time of their last change.
+type firingAlerts map[alertID]time.Time
+
+func (f firingAlerts) add(alerts []sinkformat.Alert) {
 	for _, alert := range alerts {
 		if alert.IsFiring() {
 			hash := fnv.New64a()
 			_, _ = fmt.Fprintf(hash, "%q", alert.Labels) // fmt sorts the keys
-			f.count++
-			f.sum += hash.Sum64()
+			f[alertID{klog.KRef(alert.Labels["namespace"], alert.Labels["finding"]), hash.Sum64()}] = *alert.StartsAt
 		}
 	}
 }
 
 // logChangedAlerts logs a complete delivery whose firing alerts differ from those of the previous one.
-func logChangedAlerts(ctx context.Context, target notify.Target, m *sinkMemory) {
-	previous, current := m.firing, m.delivery.firing
-	m.firing = &current
+func (r *Reconciler) logChangedAlerts(ctx context.Context, target notify.Target, m *sinkMemory) {
+	previous, current := sets.KeySet(m.firing), sets.KeySet(m.delivery.firing)
 
-	if previous == nil {
-		before := notify.StatusOf(target.Policy, target.Sink.Name)
-		if isRestart := meta.IsStatusConditionTrue(before.Conditions, candorv1alpha1.ConditionReady); isRestart {
-			return
+	before := notify.StatusOf(target.Policy, target.Sink.Name)
+	if isRestart := m.firing == nil && meta.IsStatusConditionTrue(before.Conditions, candorv1alpha1.ConditionReady); isRestart {
+		for id, changed := range m.delivery.firing {
+			if changed.Unix() < r.electionTime.Load() { // the previous leader has sent it
+				previous.Insert(id)
+			}
 		}
-		previous = &firingAlerts{}
 	}
-	if *previous != current {
-		logf.FromContext(ctx).Info("Sent changed alerts", "sinkType", target.Sink.Type, "count", current.count,
-			"cause", "alerts have started or stopped firing")
+	m.firing = m.delivery.firing
+
+	r.logAlerts(ctx, target.Sink, current.Difference(previous), "the alerts have started firing")
+	r.logAlerts(ctx, target.Sink, previous.Difference(current), "the alerts have stopped firing")
+}
+
+func (r *Reconciler) logAlerts(ctx context.Context, sink candorv1alpha1.Sink, alerts sets.Set[alertID], cause string) {
+	if len(alerts) == 0 {
+		return
 	}
+
+	var findings []klog.ObjectRef
+	images := sets.New[string]()
+	for _, id := range lifecycle.FirstItems(alerts.UnsortedList()) {
+		if id.finding.Name != "" {
+			findings = append(findings, id.finding)
+			images.Insert(r.readImage(ctx, client.ObjectKey{Namespace: id.finding.Namespace, Name: id.finding.Name}))
+		}
+	}
+
+	logf.FromContext(ctx).Info("Sent changed alerts", "sinkType", sink.Type, "count", len(alerts), "Findings", findings,
+		"images", sets.List(images.Delete("")), "cause", cause)
 }
 
 // logRecovery logs a complete delivery that ends a sink's failure.

@@ -68,7 +68,11 @@ func (r *Reconciler) setUp(mgr manager.Manager, options controller.TypedOptions[
 	if err != nil {
 		return fmt.Errorf("setting up the %s controller: %w", name, err)
 	}
-	return nil
+
+	return mgr.Add(manager.RunnableFunc(func(context.Context) error {
+		r.electionTime.Store(r.Clock.Now().Unix())
+		return nil
+	}))
 }
 
 // policyChanged matches the changes to a policy that can make a message due.
