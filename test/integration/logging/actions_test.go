@@ -143,7 +143,7 @@ var _ = It("has one line for each request that changes something, and none after
 	r.await(ctx, 10*time.Second, "Opened a pull request", image, link, `"ImageUpdate"=`, "removes 1 vulnerability")
 	r.await(ctx, 10*time.Second, "Sent an LLM request", image, `"Finding"=`)
 	r.await(ctx, time.Minute, "Sent a message", `"sink"="mail"`)
-	r.await(ctx, time.Minute, "Sent changed alerts", `"count"=1`)
+	r.await(ctx, time.Minute, "Sent changed alerts", `"count"=1`, `"Findings"=[{`, "/web:1.0.0", "started")
 	for range 15 {
 		r.step(ctx, time.Minute)
 	}
@@ -168,7 +168,7 @@ var _ = It("has one line for each request that changes something, and none after
 	Expect(r.lines("A sink has recovered")).To(BeEmpty())
 	r.isChatAway.Store(false)
 	r.await(ctx, time.Minute, "A sink has recovered", `"sink"="chat"`)
-	r.await(ctx, time.Minute, "Sent a message", `"sink"="chat"`, `"Findings"=`, "/web:1.0.0")
+	r.await(ctx, time.Minute, "Sent a message", `"sink"="chat"`, `"Findings"=`, "/web:1.0.0", `"kinds"=["`)
 	r.await(ctx, time.Minute, "Edited a pull request", link)
 
 	By("judging the pull request of another tool")
@@ -180,6 +180,7 @@ var _ = It("has one line for each request that changes something, and none after
 		s.Spec.VulnerabilityIDs = []string{"CVE-2099-1", "CVE-2099-2"}
 	}))
 	r.await(ctx, time.Minute, "Closed a pull request", link, "no open Findings")
+	r.await(ctx, time.Minute, "Sent changed alerts", "/web:1.0.0", "stopped")
 
 	By("changing and deleting the resources for Fleet Management")
 	pipeline := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: named("logs")}
@@ -201,7 +202,7 @@ var _ = It("has one line for each request that changes something, and none after
 	}
 	r.step(ctx, time.Minute)
 	r.remove(ctx, workloads...)
-	r.await(ctx, 20*time.Minute, "Deleted Findings", `"count"=2`, "--max-closed-findings")
+	r.await(ctx, 20*time.Minute, "Deleted Findings", `"count"=2`, "/batch-", "--max-closed-findings")
 	r.await(ctx, time.Hour, "Deleted a Finding", "/batch-", "retention", string(candorv1alpha1.OutcomeWorkloadGone))
 
 	r.manager.Stop()

@@ -257,10 +257,18 @@ func (r *Reconciler) deleteFinding(ctx context.Context, f *candorv1alpha1.Findin
 
 func logDeletion(ctx context.Context, f *candorv1alpha1.Finding) {
 	log := logf.FromContext(ctx)
-	if e := f.Spec.Evidence; e != nil && e.Artifact.Repository != "" {
-		log = log.WithValues("image", imageupdate.DescribeImage(e.Artifact))
+	if image := imageOf(f); image != "" {
+		log = log.WithValues("image", image)
 	}
 	log.Info("Deleted a Finding", "cause", fmt.Sprintf("it is %s, and its retention period has ended", f.Status.VerificationOutcome))
+}
+
+// imageOf returns the image of f for the log, or an empty string.
+func imageOf(f *candorv1alpha1.Finding) string {
+	if findings.RepositoryOf(f.Spec.Evidence) == "" {
+		return ""
+	}
+	return imageupdate.DescribeImage(f.Spec.Evidence.Artifact)
 }
 
 // verifiedCondition returns the SyncResult that determines the Verified condition. If the Finding is new, is unmanaged, or is entering or

@@ -94,9 +94,11 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 // deleteAll logs one line for the Findings that it deletes. If one has changed, it returns the time until the next check.
 func (r *LimitReconciler) deleteAll(ctx context.Context, list []*candorv1alpha1.Finding, cause string) (wait time.Duration, _ error) {
 	var deleted []klog.ObjectRef
+	images := sets.New[string]()
 	defer func() {
 		if len(deleted) > 0 {
-			logf.FromContext(ctx).Info("Deleted Findings", "count", len(deleted), "Findings", lifecycle.FirstItems(deleted), "cause", cause)
+			logf.FromContext(ctx).Info("Deleted Findings", "count", len(deleted), "Findings", lifecycle.FirstItems(deleted),
+				"images", sets.List(images.Delete("")), "cause", cause)
 		}
 	}()
 
@@ -104,6 +106,7 @@ func (r *LimitReconciler) deleteAll(ctx context.Context, list []*candorv1alpha1.
 		switch err := r.Client.Delete(ctx, f.DeepCopy(), client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion}); {
 		case err == nil:
 			deleted = append(deleted, klog.KObj(f))
+			images.Insert(imageOf(f))
 		case apierrors.IsConflict(err):
 			wait = limitDelay
 		case !apierrors.IsNotFound(err):
