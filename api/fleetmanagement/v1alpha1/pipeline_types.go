@@ -251,8 +251,8 @@ type PipelineCollectors struct {
 	Unhealthy *int32 `json:"unhealthy,omitempty"`
 
 	// silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
-	// while loading or rejecting the pipeline keeps that state instead. A rejection counts only until one of the collector's pipelines
-	// changes.
+	// while loading or rejecting the pipeline keeps that state instead. A rejection counts only until a pipeline that can have caused
+	// it changes.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Silent int32 `json:"silent,omitempty"`
@@ -267,7 +267,7 @@ type PipelineCollectors struct {
 	// and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
 	// a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
 	// another collector also removes the error. An error with several suspects waits for a stopped collector only until one of
-	// that collector's pipelines changes.
+	// them changes. After a restart of Candor, a change to any of that collector's pipelines counts.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -299,8 +299,8 @@ type PipelineError struct {
 	// +kubebuilder:validation:MaxLength=512
 	ExampleCollectorID string `json:"exampleCollectorID"`
 
-	// suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
-	// this pipeline is one of several suspects.
+	// suspects is the number of pipelines that changed just before the collector began to fail, any of which can be the cause. This field
+	// is set only if this pipeline is one of several suspects.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suspects int32 `json:"suspects,omitempty"`

@@ -32,13 +32,16 @@ type cause struct {
 	since, listed time.Time
 	// followsAnother is true if the error has replaced another error, with no success in between.
 	followsAnother bool
-	// suspectIDs is empty if the cause is unknown. It has several pipelines if they all changed just before the error.
+	// suspectIDs is empty if the cause is unknown. It has several pipelines if they all changed just before the error, or before the error
+	// that it has replaced.
 	suspectIDs []string
 	// proposedID replaces suspectIDs once the pipelines have been listed since the error began. If proposedAt is set, the collector must
 	// also still report the error fleetclient.ReportDelay after that heartbeat.
 	proposedID string
 	proposedAt time.Time
 }
+
+func (c cause) hasSuspect(s *suspect) bool { return slices.Contains(c.suspectIDs, s.ID) }
 
 // suspectsOf returns the IDs of the pipelines to which c's error is attributed.
 func (causes Causes) suspectsOf(c *fleetclient.Collector) []string {
@@ -64,10 +67,13 @@ func (causes Causes) isStuck(c *fleetclient.Collector) bool {
 	return isFailing && c.State.LastSeen.Sub(since) >= silence
 }
 
-// isSuperseded reports whether the stopped or silent collector c would get another configuration now: one of its pipelines has changed too
-// late for its last report, or a suspect no longer selects it. pipelines includes the disabled ones.
+// isSuperseded reports whether the stopped or silent collector c may have been fixed: a suspect has changed too late for its last report,
+// or no longer selects it. If there is no suspect, a change to any of c's pipelines counts. pipelines includes the disabled ones.
 func isSuperseded(c *fleetclient.Collector, known cause, pipelines []*suspect) bool {
 	selecting := filter(pipelines, func(s *suspect) bool { return isSelected(c, s.ConfigType, s.matchers) })
+	if len(known.suspectIDs) > 0 {
+		selecting = filter(selecting, known.hasSuspect)
+	}
 
 	isChanged := func(s *suspect) bool {
 		// The poll that fetches a fix still reports the error, and can be the collector's last.
@@ -168,6 +174,7 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 	recent := t.listed.Add(-fleetclient.ReportDelay)
 	// A recent change is evidence only if the collector worked before it. Otherwise, a fix may have uncovered another pipeline's error.
 	hadWorked := !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed)
+	isUncorrected := func(s *suspect) bool { return last.hasSuspect(s) && !s.UpdatedAt.After(last.listed) }
 	switch {
 	case len(suspects) == 1:
 		// Candor finds a pipeline of another cluster minutes after its creation, so its appearance counts as a change.
@@ -175,12 +182,15 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 		changed := later(lastChange(c, only.matchers, only.UpdatedAt), t.appeared[only.ID])
 
 		// Without a recent change, the cause can be a pipeline that was saved in Grafana after the pipelines were listed.
-		if !changed.After(recent) && listed.Pipelines.Before(listed.Collectors) {
+		if !changed.After(recent) && !last.hasSuspect(only) && listed.Pipelines.Before(listed.Collectors) {
 			found.proposedID = only.ID
 			return found
 		}
 	case hadWorked:
 		suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(recent) })
+	case len(last.suspectIDs) > 1 && slices.ContainsFunc(suspects, isUncorrected):
+		// An edit of one suspect can uncover the error of another. It can also be a second mistake, so the edited pipeline stays a suspect.
+		suspects = filter(suspects, last.hasSuspect)
 	default:
 		suspects = nil
 	}
