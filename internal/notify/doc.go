@@ -54,7 +54,10 @@
 //
 // These concern only chat:
 //
-//	position       the time in a Finding's history up to which the sink has been notified
+//	position       the time in a Finding's history up to which the sink has been notified, from the summary or a new owner (start)
+//	sent by ID     a vulnerability or a failed check, which is one problem in all workloads; a secret or an event is sent by Finding
+//	selected       an ID that meets the sink's policy and minimum severity, and is not suppressed
+//	news key       the name of an ID across Findings, which keeps a check apart from a CVE with the same name
 //	knowledge      the merged views of one ID that the sink has received, from all of its Findings
 //	survey         a search of all of the sink's Findings for that knowledge
 //	line           one change to the IDs of one package, with the workloads that have it
@@ -67,6 +70,8 @@
 //	overview       the counts in a summary or a digest
 //	task           the work that removes some IDs, as package nextstep ranks it; a sinkformat.Todo prints a task or a single step
 //	follow-up      a step that waits for a person, or its ending: a defect of the pull request, a decline or a withdrawal
+//	link           a LinkKey, which names a pull request and the exploit that it removes; it is empty unless that exploit is recent
+//	release        the images that one Helm release deploys, whose ImageUpdates share the offer of a chart version
 //	concern        something that a reminder repeats because it is overdue, exploited or unscanned
 //
 // # States

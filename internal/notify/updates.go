@@ -113,7 +113,8 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		}
 		// Chat receives a known version again if its pull request has since become the fix for a new exploit. Only then is link set.
 		isKnown := isNotified(u, u.Status.Offer(), r.Updates, r.key)
-		if isKnown && !lacksLink(link, r.Updates, r.key) {
+		isLinkDue := lacksLink(link, r.Updates, r.key) // false for an empty link
+		if isKnown && !isLinkDue {
 			continue
 		}
 
@@ -130,7 +131,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		case isChat && step.AwaitsRollout:
 			// Git already has the version. If the rollout needs a person, the digest reports that.
 			continue
-		case isDeclined && !lacksLink(link, r.Updates, r.key):
+		case isDeclined && !isLinkDue:
 			// A declined version is proposed again only if it has since become the fix for a new exploit.
 			continue
 		case isChat && isBeingReplaced(u, step):
@@ -233,7 +234,8 @@ func isNotified(u *candorv1alpha1.ImageUpdate, offer *candorv1alpha1.Candidate, 
 	return false
 }
 
-// addUpdate adds an update to a list. If the list has the same release, that item gets the containers and the pull request instead.
+// addUpdate adds an update to a list. If the list has the same chart version for the same release, that item gets the containers and the
+// pull request instead, because one change deploys both. Equal images stay separate, because each namespace has to deploy its own.
 func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat.Update {
 	i := slices.IndexFunc(updates, func(u sinkformat.Update) bool { return ProposalKey(u.Proposal) == ProposalKey(next.Proposal) })
 	if i < 0 || next.Proposal.Chart == nil {

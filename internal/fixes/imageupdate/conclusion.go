@@ -123,7 +123,8 @@ func joinVerdicts(candidates []candorv1alpha1.Candidate) string {
 	return strings.Join(slices.Compact(messages), " ")
 }
 
-// hasUnusableScan reports whether c's reports could not be compared. It excludes a chart version that was never scanned.
+// hasUnusableScan reports whether c's reports could not be compared. It excludes a chart version whose rendering has ruled out a
+// scan, for example because it adds a container. No retry would change that, so it is no failure of the search.
 func hasUnusableScan(c candorv1alpha1.Candidate) bool {
 	return c.Verdict == candorv1alpha1.VerdictUnknown && !IsIncomparableChart(&c)
 }

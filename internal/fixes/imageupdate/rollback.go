@@ -25,7 +25,7 @@ func listRollbacks(running candorv1alpha1.Artifact, group []*candorv1alpha1.Find
 	var all []candorv1alpha1.WorkloadRollback
 	for _, f := range group {
 		for _, r := range f.Spec.Tracking.Rollbacks {
-			r.From.Tag = trivy.TagOf(r.From)
+			r.From.Tag = trivy.TagOf(r.From) // an earlier version can have stored "nginx:1.27" as the tag
 			if isSameRepository(r.From, running) && !isNewerTag(running.Tag, r.From.Tag) {
 				all = append(all, candorv1alpha1.WorkloadRollback{Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Rollback: r})
 			}
@@ -83,8 +83,8 @@ func FindRollback(
 // IsRolledBack reports whether a workload has gone back from c. c can be nil.
 func IsRolledBack(c *candorv1alpha1.Candidate) bool { return c != nil && c.Rollback != nil }
 
-// FindLatestRollback returns a rollback that makes any further update need a review, or nil. An image without a version counts only
-// while it is a candidate, because it can also be the older one.
+// FindLatestRollback returns a rollback that makes any further update need a review, or nil. A rollback from a higher version always counts.
+// Without versions, the image that was left can also be older than the running one, so it counts only while it is a candidate.
 func FindLatestRollback(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.WorkloadRollback {
 	for _, r := range u.Spec.Rollbacks {
 		if isNewerTag(r.From.Tag, u.Spec.Image.Tag) {

@@ -59,8 +59,11 @@ func (s *Settings) Describe() string {
 }
 
 // SettingsFor returns the settings for a namespace, or nil if fixes are disabled there. If any SignalPolicy in the namespace sets
-// spec.fixes, no ClusterSignalPolicy applies, unless only that one's scanner has reports. Among several policies, the preferred scanner
-// takes precedence, then PullRequest over Suggest, and then the first name.
+// spec.fixes, no ClusterSignalPolicy applies. The exception is a SignalPolicy whose scanner has no reports, and so could propose nothing,
+// beside a ClusterSignalPolicy whose scanner has some.
+//
+// Among several policies, a scanner with reports takes precedence, then the order of provider.Scanners, then PullRequest over Suggest, and
+// then the first name.
 func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Settings {
 	var own []Settings
 	for i := range policies.Namespaced {

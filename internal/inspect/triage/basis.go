@@ -85,7 +85,7 @@ func (s *Search) Basis(ctx context.Context, in BasisInput) (Basis, error) {
 	b.Stale = ListStale(in.Findings)
 	if s.UnknownCoverage != "" {
 		b.Unknown = []string{s.UnknownCoverage}
-		return b, nil
+		return b.OfOwner(in.Ownership.Selected), nil
 	}
 	b.Skipped = sets.List(s.inventory.skipped)
 	if s.PartialCoverage != "" {
@@ -303,6 +303,7 @@ func (b Basis) DescribeStale() string {
 
 // hasReportsForAllStale reports whether the scanner is known to have a current report about the container of each stale Finding.
 func (b Basis) hasReportsForAllStale() bool {
+	// An unsupported system counts as scanned here, because the scanner has reported on it and needs no attention.
 	// All identities get the same provider, so that only their containers are compared.
 	scanned, unscanned := sets.New[findings.Identity](), sets.New[findings.Identity]()
 	for i := range b.Containers {

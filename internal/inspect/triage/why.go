@@ -200,6 +200,7 @@ func (h *History) delayConditions() []metav1.Condition {
 			delays = append(delays, c)
 		}
 	}
+	// The Explanation holds the LLM's answer. While the Finding lacks that answer, the Ready condition says how far the request has come.
 	if h.Explanation != nil {
 		if ready := meta.FindStatusCondition(h.Explanation.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
 			delays = append(delays, *ready)
@@ -238,6 +239,7 @@ func (h *History) isConcernedBy(r *suppression.Rule) bool {
 		return true
 	}
 
+	// The history has no packages, so a rule that names a package can match only a stored entry.
 	hasEntry := slices.ContainsFunc(listStoredEntries(h.Finding), func(e findings.Entry) bool { return r.Concerns(e.ID, e.Package) })
 	return hasEntry || slices.ContainsFunc(history.Latest(&h.Finding.Spec), func(item history.Item) bool { return r.Concerns(item.ID, "") })
 }
