@@ -250,7 +250,7 @@ spec:
                       and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
                       a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
                       another collector also removes the error. An error with several suspects waits for a stopped collector only until one of
-                      that collector's pipelines changes.
+                      them changes. After a restart of Candor, a change to any of that collector's pipelines counts.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -274,8 +274,8 @@ spec:
                           type: string
                         suspects:
                           description: |-
-                            suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
-                            this pipeline is one of several suspects.
+                            suspects is the number of pipelines that changed just before the collector began to fail, any of which can be the cause. This field
+                            is set only if this pipeline is one of several suspects.
                           format: int32
                           maximum: 2147483647
                           minimum: 0
@@ -314,8 +314,8 @@ spec:
                   silent:
                     description: |-
                       silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
-                      while loading or rejecting the pipeline keeps that state instead. A rejection counts only until one of the collector's pipelines
-                      changes.
+                      while loading or rejecting the pipeline keeps that state instead. A rejection counts only until a pipeline that can have caused
+                      it changes.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -356,8 +356,8 @@ spec:
                           type: string
                         suspects:
                           description: |-
-                            suspects is the number of pipelines that changed just before the error, any of which can be the cause. This field is set only if
-                            this pipeline is one of several suspects.
+                            suspects is the number of pipelines that changed just before the collector began to fail, any of which can be the cause. This field
+                            is set only if this pipeline is one of several suspects.
                           format: int32
                           maximum: 2147483647
                           minimum: 0
