@@ -54,7 +54,9 @@ func addsOne(u *update)     { candidate(u).Added = &candorv1alpha1.Vulnerability
 func urgent(u *update) {
 	candidate(u).Removed = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1}
 }
+
 func unconfirmed(u *update) { candidate(u).Unconfirmed = &candorv1alpha1.VulnerabilitySet{Total: 1} }
+
 func rolledBack(u *update) {
 	candidate(u).Rollback = &candorv1alpha1.WorkloadRollback{Workload: "Deployment/web"}
 }
