@@ -1393,6 +1393,8 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                      required:
+                      - time
                       type: object
                     maxItems: 5
                     type: array

@@ -199,7 +199,11 @@ spec:
                       description: workload is the kind and the name of the workload,
                         such as "Deployment/web".
                       maxLength: 400
+                      minLength: 1
                       type: string
+                  required:
+                  - time
+                  - workload
                   type: object
                 maxItems: 16
                 type: array
@@ -999,7 +1003,11 @@ spec:
                           description: workload is the kind and the name of the workload,
                             such as "Deployment/web".
                           maxLength: 400
+                          minLength: 1
                           type: string
+                      required:
+                      - time
+                      - workload
                       type: object
                     runningIn:
                       description: |-
@@ -2094,7 +2102,11 @@ spec:
                         description: workload is the kind and the name of the workload,
                           such as "Deployment/web".
                         maxLength: 400
+                        minLength: 1
                         type: string
+                    required:
+                    - time
+                    - workload
                     type: object
                   runningIn:
                     description: |-
@@ -3624,7 +3636,11 @@ spec:
                         description: workload is the kind and the name of the workload,
                           such as "Deployment/web".
                         maxLength: 400
+                        minLength: 1
                         type: string
+                    required:
+                    - time
+                    - workload
                     type: object
                   runningIn:
                     description: |-

@@ -246,7 +246,7 @@ type Tracking struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=6
-	Images []TrackedImage `json:"images,omitempty"`
+	Images []TrackedImage `json:"images,omitempty"` //nolint:kubeapilinter // Artifact was released without a required field
 
 	// rollbacks lists the times when the container returned to an image that another one had replaced, newest first. An item ends when
 	// the container has moved to its from image again.
@@ -266,7 +266,7 @@ type Rollback struct {
 	From TrackedImage `json:"from,omitzero"`
 
 	// time is the time when Candor saw the earlier image again.
-	// +optional
+	// +required
 	Time metav1.Time `json:"time,omitzero"`
 }
 

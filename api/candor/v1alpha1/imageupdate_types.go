@@ -74,7 +74,8 @@ type ImageUpdateSpec struct {
 // WorkloadRollback is a Rollback with its workload.
 type WorkloadRollback struct {
 	// workload is the kind and the name of the workload, such as "Deployment/web".
-	// +optional
+	// +required
+	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=400
 	Workload string `json:"workload,omitempty"`
 

@@ -198,7 +198,11 @@ spec:
                       description: workload is the kind and the name of the workload,
                         such as "Deployment/web".
                       maxLength: 400
+                      minLength: 1
                       type: string
+                  required:
+                  - time
+                  - workload
                   type: object
                 maxItems: 16
                 type: array
@@ -998,7 +1002,11 @@ spec:
                           description: workload is the kind and the name of the workload,
                             such as "Deployment/web".
                           maxLength: 400
+                          minLength: 1
                           type: string
+                      required:
+                      - time
+                      - workload
                       type: object
                     runningIn:
                       description: |-
@@ -2093,7 +2101,11 @@ spec:
                         description: workload is the kind and the name of the workload,
                           such as "Deployment/web".
                         maxLength: 400
+                        minLength: 1
                         type: string
+                    required:
+                    - time
+                    - workload
                     type: object
                   runningIn:
                     description: |-
@@ -3623,7 +3635,11 @@ spec:
                         description: workload is the kind and the name of the workload,
                           such as "Deployment/web".
                         maxLength: 400
+                        minLength: 1
                         type: string
+                    required:
+                    - time
+                    - workload
                     type: object
                   runningIn:
                     description: |-
