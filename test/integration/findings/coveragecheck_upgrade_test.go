@@ -80,6 +80,7 @@ var _ = Describe("The coverage provider after an upgrade", func() {
 		chatBefore, hookBefore := len(chat()), len(hook())
 		StartManager(ctx)
 		Eventually(Metric("candor_provider_up", "provider", "coverage")).Should(BeEquivalentTo(1))
+		Settle(ctx) // the first checks take seconds, so the clock must not jump by minutes between them
 		for waited := time.Duration(0); waited < Options.EvidenceGrace+2*coverageInterval; waited += coverageInterval {
 			Advance(ctx, coverageInterval)
 		}
