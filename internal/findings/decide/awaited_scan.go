@@ -73,7 +73,12 @@ func (s *step) noteAwaitedRollback(next *candorv1alpha1.FindingSpec) bool {
 	if oldest == 0 || !isUndecided {
 		return false
 	}
-	next.ObservedReason = fmt.Sprintf("The container runs %s again, and Candor awaits its scan.", nameImage(images[oldest], images[0]))
+
+	name := nameImage(images[oldest], candorv1alpha1.Artifact{})
+	if hasSameName(images[oldest], images[0]) {
+		name = "an earlier build of " + name
+	}
+	next.ObservedReason = fmt.Sprintf("The container runs %s again, and Candor awaits its scan.", name)
 	return true
 }
 

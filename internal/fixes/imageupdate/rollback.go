@@ -101,9 +101,9 @@ func FindLatestRollback(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.WorkloadR
 
 // DescribeRollback returns a clause such as "Deployment/web went back from web 1.0.1 on 2027-01-04".
 func DescribeRollback(r *candorv1alpha1.WorkloadRollback) string {
-	version := r.From.Tag
-	if !IsVersioned(version) {
-		version = cmp.Or(r.From.Digest, version)
+	image := path.Base(r.From.Repository) + " " + cmp.Or(r.From.Tag, r.From.Digest)
+	if r.From.Tag != "" && !IsVersioned(r.From.Tag) { // such a tag can name many builds
+		image = "a build of " + image
 	}
-	return fmt.Sprintf("%s went back from %s %s on %s", r.Workload, path.Base(r.From.Repository), version, r.Time.UTC().Format(time.DateOnly))
+	return fmt.Sprintf("%s went back from %s on %s", r.Workload, image, r.Time.UTC().Format(time.DateOnly))
 }

@@ -91,3 +91,14 @@ func TestClosingALargerUpdateIsNoObjectionToASmallerOne(t *testing.T) {
 		NewWithT(t).Expect(objects).To(Equal(test.objects), name)
 	}
 }
+
+func TestARollbackIsDescribedWithoutADigestIfItHasATag(t *testing.T) {
+	for from, want := range map[string]string{
+		"tag: 1.0.1, digest: 'sha256:1'": "from web 1.0.1 on",
+		"tag: main, digest: 'sha256:1'":  "from a build of web main on",
+		"digest: 'sha256:1'":             "from web sha256:1 on",
+	} {
+		rollback := rolledBackFrom("repository: shop/web, "+from, "").Spec.Rollbacks[0]
+		NewWithT(t).Expect(DescribeRollback(&rollback)).To(ContainSubstring(want))
+	}
+}

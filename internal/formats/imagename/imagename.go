@@ -45,3 +45,13 @@ func Shorten(repository string) string {
 	}
 	return strings.TrimPrefix(repository, "library/")
 }
+
+// DescribeBuild is for a reference that has a digest only because its tag has not changed. People cannot read a digest, so the result is
+// "nginx:stable (new build)". Any other reference is returned as it is.
+func DescribeBuild(reference string) string {
+	repository, tag, digest := Split(reference)
+	if tag == "" || digest == "" {
+		return reference
+	}
+	return repository + ":" + tag + " (new build)"
+}

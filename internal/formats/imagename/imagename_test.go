@@ -24,3 +24,14 @@ func TestAReferenceIsSplitIntoItsParts(t *testing.T) {
 		NewWithT(t).Expect([5]string{registry, path, tag, digest, Shorten(repository)}).To(Equal(want), reference)
 	}
 }
+
+func TestABuildIsDescribedWithoutItsDigestIfItHasATag(t *testing.T) {
+	for reference, want := range map[string]string{
+		"nginx:1.27":                        "nginx:1.27",
+		"nginx:stable@sha256:60fb":          "nginx:stable (new build)",
+		"registry.test:5000/web@sha256:60f": "registry.test:5000/web@sha256:60f",
+		"":                                  "",
+	} {
+		NewWithT(t).Expect(DescribeBuild(reference)).To(Equal(want))
+	}
+}

@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -386,7 +387,7 @@ func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time
 	for _, o := range fixed {
 		rows = append(rows, []string{
 			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner,
-			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now), o.FixedBy,
+			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now), imagename.DescribeBuild(o.FixedBy),
 		})
 	}
 	return printTable(w, withoutEmpty(rows, "OWNER", "FIXED BY"), "FIRST SEEN", "CONTAINER")

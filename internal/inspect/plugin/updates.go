@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -181,7 +182,8 @@ func printCompleted(w io.Writer, completed []*triage.CompletedUpdate, now time.T
 			noun = "vulnerability"
 		}
 		place := withCluster(u.Cluster, triage.FormatNames(u.Workloads))
-		printIndented(w, 2, fmt.Sprintf("%s fixed %d %s in %s (%s).", u.FixedBy, u.Fixed, noun, place, triage.FormatAge(u.FixedTime, now)))
+		image := imagename.DescribeBuild(u.FixedBy)
+		printIndented(w, 2, fmt.Sprintf("%s fixed %d %s in %s (%s).", image, u.Fixed, noun, place, triage.FormatAge(u.FixedTime, now)))
 	}
 }
 

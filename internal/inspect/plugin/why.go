@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -162,7 +163,7 @@ func printTimeline(w io.Writer, timeline []triage.TimelineEntry, now time.Time) 
 	for _, e := range timeline {
 		ids := triage.FormatNames(e.IDs)
 		if e.FixedBy != "" {
-			ids += " (by " + e.FixedBy + ")"
+			ids += " (by " + imagename.DescribeBuild(e.FixedBy) + ")"
 		}
 		rows = append(rows, []string{triage.FormatAge(e.Time.Time, now), string(e.Change), strconv.Itoa(len(e.IDs)), ids})
 	}

@@ -12,6 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // Fix lists the IDs of a Finding that one scan has proven to be gone.
@@ -56,7 +57,7 @@ func (f *Fix) String() string {
 	if f.FixedBy == "" {
 		return "at " + formatTime(f.Time)
 	}
-	return "at " + formatTime(f.Time) + " by " + f.FixedBy
+	return "at " + formatTime(f.Time) + " by " + imagename.DescribeBuild(f.FixedBy)
 }
 
 // Ending describes how a Finding has ended.

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
@@ -35,7 +36,7 @@ var templates = sync.OnceValue(func() *template.Template {
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
 		"packages": upgrade.DescribePackages, "files": upgrade.DescribeFiles,
 		"endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
-		"cause": formatCause, "locate": locateContainer, "shortName": path.Base, "summary": triage.SummaryOf,
+		"cause": formatCause, "locate": locateContainer, "shortName": path.Base, "build": imagename.DescribeBuild, "summary": triage.SummaryOf,
 		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))
 })

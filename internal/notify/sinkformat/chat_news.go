@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // These values keep a message short, and every line within Slack's limit for a section. The lengths are in bytes.
@@ -292,7 +293,7 @@ func (w *Workload) describeDetails(isAffected bool) line {
 		add(plain("image "), code(image, maxNewsName))
 	}
 	if w.FixedBy != "" {
-		add(plain("fixed by "), code(cleanText(w.FixedBy), maxChatName))
+		add(plain("fixed by "), code(cleanText(imagename.DescribeBuild(w.FixedBy)), maxChatName))
 	}
 	switch {
 	case isAffected && w.IsDeleted:
