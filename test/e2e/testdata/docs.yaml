@@ -236,6 +236,8 @@ pages:
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
+  replace:
+    imageupdate NAME: imageupdate --all # fixes are disabled here, so no ImageUpdate has a name to insert
   after: kubectl delete -n team-a role/candor-scan rolebinding/candor-scan
 
 - files: docs/guides/findings/pull-requests.md
