@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	. "github.com/candor-dev/candor/test/support/findingsuite"
 )
@@ -78,9 +79,9 @@ var _ = Describe("The coverage provider after an upgrade", func() {
 			copied[i].Delete(ctx, copied[i].Report(0, ""))
 		}
 		chatBefore, hookBefore := len(chat()), len(hook())
-		StartManager(ctx)
+		// Changes are dated in whole seconds, so the suite's window of one second can end while the Findings are being written.
+		UseManager(ctx, func(o *app.Options) { o.Notify.GroupingDelay = app.DefaultOptions().Notify.GroupingDelay })
 		Eventually(Metric("candor_provider_up", "provider", "coverage")).Should(BeEquivalentTo(1))
-		Settle(ctx) // the first checks take seconds, so the clock must not jump by minutes between them
 		for waited := time.Duration(0); waited < Options.EvidenceGrace+2*coverageInterval; waited += coverageInterval {
 			Advance(ctx, coverageInterval)
 		}
