@@ -82,7 +82,8 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 		countOpen(o.progressOf(whole), open, len(alike))
 		c.addOpen(o, alike, open)
 	}
-	o.ShortLived, o.Scans = c.countShortLived(list, since), c.countScans(list)
+	o.ShortLived = c.countShortLived(list, since)
+	o.Scans = c.countScans(list)
 	lasting := slices.DeleteFunc(slices.Clone(list), c.wasShortLived) // the changes of the others are no reason for a message
 	m.Digest, m.Overview, m.Steps = c.buildDigest(lasting, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
 
@@ -260,13 +261,34 @@ func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) 
 			p.Unsuppressed.Add(g.keys, 1)
 		case g.AppearanceTime().After(since):
 			p.New.Add(g.keys, 1)
+			if wasOpenAt(g.EntryDates, since) { // The ID has left and returned. Both count, so that the changes add up to the open IDs.
+				beforeReturn, _ := history.StateAt(g.EntryDates, g.AppearanceTime().Add(-time.Second))
+				countClosed(p, g.keys, beforeReturn, since)
+			}
 		}
-		if g.Outcome == candorv1alpha1.OutcomeStale && g.ClosedTime.After(since) {
-			p.Dropped.Add(g.keys, 1)
-		}
-		if g.IsFixed() && g.ClosedTime.After(since) {
-			p.Fixed.Add(g.keys, 1)
-		}
+		countClosed(p, g.keys, g.EntryDates, since)
+	}
+}
+
+// wasOpenAt reports whether an earlier state shows that an ID was open at a time.
+func wasOpenAt(dates candorv1alpha1.EntryDates, at time.Time) bool {
+	state, isEarlier := history.StateAt(dates, at)
+	if !isEarlier || history.AddedTime(nil, &dates).After(at) {
+		return false
+	}
+	return state.Outcome == "" || state.ClosedTime.After(at)
+}
+
+// countClosed counts IDs that were fixed after since, or that a scan has dropped without proof.
+func countClosed(p *sinkformat.Progress, keys []string, dates candorv1alpha1.EntryDates, since time.Time) {
+	if !dates.ClosedTime.After(since) {
+		return
+	}
+	if dates.Outcome == candorv1alpha1.OutcomeStale {
+		p.Dropped.Add(keys, 1)
+	}
+	if dates.Outcome == candorv1alpha1.OutcomeResolved {
+		p.Fixed.Add(keys, 1)
 	}
 }
 

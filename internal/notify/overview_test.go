@@ -214,6 +214,45 @@ func TestTheDigestDoesNotCountADroppedIDAsFixed(t *testing.T) {
 	s.Expect(s.lastText()).To(ContainSubstring("Last 24 hours: 1 occurrence of 1 vulnerability no longer reported."))
 }
 
+func TestTheChangesInADigestAddUpToTheOpenIDs(t *testing.T) {
+	const (
+		one     = "1 occurrence of 1 vulnerability "
+		added   = one + "added."
+		twoWays = one + "fixed, " + added
+	)
+	appear := func(s *scanner) { s.release("api", backlog, "CVE-1 HIGH") }
+	fix := func(s *scanner) { s.release("api", backlog) }
+	drop := func(s *scanner) { s.scan("api", backlog) }
+	type steps []func(*scanner)
+
+	for name, c := range map[string]struct {
+		yesterday, today steps
+		want             string
+	}{
+		"a fix is rolled back":                     {steps{appear}, steps{fix, appear}, twoWays},
+		"a fix is rolled back twice":               {steps{appear}, steps{fix, appear, fix, appear}, twoWays},
+		"yesterday's fix is rolled back":           {steps{appear, fix}, steps{appear}, added},
+		"yesterday's fix is rolled back twice":     {steps{appear, fix}, steps{appear, fix, appear}, added},
+		"a new ID is fixed and returns":            {nil, steps{appear, fix, appear}, added},
+		"a new ID is fixed twice":                  {nil, steps{appear, fix, appear, fix}, twoWays},
+		"a new ID is missing from a single rescan": {nil, steps{appear, drop, appear}, added},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newChannel(t, []string{backlog})
+			s.target.DigestInterval = day
+			for _, changes := range []steps{c.yesterday, c.today} {
+				for _, change := range changes {
+					change(s)
+					s.deliverAfter(time.Hour)
+				}
+				s.deliverAfter(day - time.Duration(len(changes))*time.Hour)
+			}
+
+			s.Expect(s.lastText()).To(ContainSubstring("Last 24 hours: " + c.want))
+		})
+	}
+}
+
 func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
 	for want, scans := range map[string]*fakeScanner{
 		"Scans have stopped: the latest is from 2026-02-23": {own: coverage.Scans{Outdated: 2, Latest: noon.Add(-6 * day)}},
