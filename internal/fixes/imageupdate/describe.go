@@ -171,7 +171,9 @@ func DescribeImage(image candorv1alpha1.Artifact) string {
 	case image.Tag != "":
 		image.Digest = ""
 	}
-	return findings.Clean(Reference(image), 200)
+
+	reference := strings.TrimSuffix(Reference(image), ":") // A report can have neither a tag nor a digest.
+	return findings.Clean(reference, 200)
 }
 
 // NotCompared returns a phrase for the images that c's verdict does not cover, or an empty string.

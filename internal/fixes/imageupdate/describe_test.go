@@ -34,3 +34,13 @@ func TestTheNumberOfNewerVersionsNamesTheScope(t *testing.T) {
 	g.Expect(DescribeNewer(0, candorv1alpha1.UpdateScopePatch)).To(Equal("no newer patch version"))
 	g.Expect(DescribeNewer(2, candorv1alpha1.UpdateScopeMinor)).To(Equal("2 newer patch or minor versions"))
 }
+
+func TestAnImageIsNamedByItsTagOrElseByItsDigest(t *testing.T) {
+	for want, image := range map[string]candorv1alpha1.Artifact{
+		"nginx:1.27":       {Repository: "nginx", Tag: "1.27", Digest: "sha256:abc"},
+		"nginx@sha256:abc": {Repository: "nginx", Digest: "sha256:abc"},
+		"nginx":            {Repository: "nginx"},
+	} {
+		NewWithT(t).Expect(DescribeImage(image)).To(Equal(want))
+	}
+}
