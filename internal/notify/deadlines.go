@@ -146,7 +146,8 @@ func (s *survey) pendingStageTimes() []time.Time {
 		case f.Status.DueTime.IsZero(), !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue):
 			// The sink receives no deadline of this Finding.
 		case stateOf(&f.Status).stage() == onTime:
-			// No ID can reach a stage before the Finding's first deadline does, and that one needs no request.
+			// No ID can reach a stage before the Finding's first deadline does, and that one needs no request. If it has just passed, the status
+			// may still follow. If it passed more than a quietPeriod ago, the Finding cannot be written, and must not delay the others.
 			add(s.firstPeriodOf(f), s.now.Add(-quietPeriod))
 		default:
 			for _, g := range s.groupsOf(f) {

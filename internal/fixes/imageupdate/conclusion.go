@@ -73,6 +73,7 @@ func concludeSearch(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion
 		return ready(candorv1alpha1.ReasonTooNew, fmt.Sprintf("%s %s The wait ends at %s.",
 			DescribeCandidate(u, awaited), DescribeWait(awaited), WaitsUntil(awaited).Format(time.RFC3339)))
 	case KindOf(u) == candorv1alpha1.SearchChart:
+		// Candor does not watch Helm releases, so a user who has corrected one would otherwise wait for the next search.
 		return withRetryHint(explainNoProposal(u, facts, candorv1alpha1.ConditionChartAvailable, "version"))
 	default:
 		return explainNoProposal(u, facts, candorv1alpha1.ConditionRegistryAvailable, "tag")
