@@ -72,7 +72,9 @@ func (c chatPlanner) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
 // add adds changes to the IDs of a Finding. notified is the sink's position in that Finding.
 func (s *changeSet) add(details Details, notified position, changes []itemChange) {
 	c, f := s.planner, details.Finding
-	workload, v, keyOf := c.workloadOf(f, notified), c.viewerOf(f), newsKey(f)
+	workload := c.workloadOf(f, notified)
+	v := c.viewerOf(f)
+	keyOf := newsKey(f)
 	policies := c.Policies.For(findings.IdentityOf(f))
 	byID := make(map[string]*sharedChange, len(changes))
 	byFixingImage := map[string]*sinkformat.Workload{"": workload}

@@ -35,7 +35,8 @@ func (s *step) checkPods(isProofNeeded bool) {
 	}
 	s.podsByDigest = map[string]string{}
 	s.running = sets.New[reader.RunningImage]()
-	s.containers, s.hasReadContainers = nil, true
+	s.containers = nil
+	s.hasReadContainers = true
 	if !s.CanHavePods() {
 		return
 	}

@@ -37,7 +37,8 @@ func (s *step) runningImages() []reader.RunningImage {
 func (s *step) startedContainers() []reader.StartedContainer {
 	if !s.hasReadContainers {
 		containers, err := s.Lookup.StartedContainers(s.maxPodAge())
-		s.containers, s.hasReadContainers = containers, true
+		s.containers = containers
+		s.hasReadContainers = true
 		s.lookedUp(err)
 	}
 	return s.containers

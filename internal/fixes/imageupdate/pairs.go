@@ -23,9 +23,12 @@ func Pairs(c candorv1alpha1.Candidate) []Pair {
 	if c.MissingPlatforms != "" || IsUnpublished(&c) || IsUnavailable(c) || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
 	}
-	pairs, changes := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
+
+	pairs := []Pair{{CurrentContainer, ContainerFor(c)}}
+	changes := c.Companions
 	if c.Chart != nil { // a chart lists all of its images, including the running one
-		pairs, changes = nil, c.Chart.Images
+		pairs = nil
+		changes = c.Chart.Images
 	}
 	for _, change := range changes {
 		pairs = append(pairs, Pair{containerForImage(change.From), containerForImage(change.To)})

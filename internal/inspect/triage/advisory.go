@@ -55,7 +55,9 @@ type Match struct {
 
 // ListMatches returns a Match for each ID in the sorted occurrences, exploited and most severe first, and their Tally.
 func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
-	matches, positions, lastContainer := []Match{}, map[string]int{}, map[string]int{}
+	matches := []Match{}
+	positions := map[string]int{}
+	lastContainer := map[string]int{}
 	var tally Tally
 	for i, o := range occurrences {
 		if i == 0 || !o.IsInSameContainer(occurrences[i-1]) {

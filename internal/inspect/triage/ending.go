@@ -83,7 +83,9 @@ func EndingOf(f *candorv1alpha1.Finding) *Ending {
 	switch e.Outcome {
 	case candorv1alpha1.OutcomeResolved:
 		if fix := findResolvingFix(f); fix != nil {
-			e.Time, e.FixedBy, when = fix.Time, fix.FixedBy, " "+fix.String()
+			e.Time = fix.Time
+			e.FixedBy = fix.FixedBy
+			when = " " + fix.String()
 		}
 		e.Message = "Fixed" + when + "."
 	case candorv1alpha1.OutcomeWorkloadGone:

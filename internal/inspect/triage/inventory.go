@@ -85,7 +85,8 @@ func (c *inventory) isUnlisted(namespace, kind string) bool {
 }
 
 func (c *inventory) addReport(provider string, report findings.Report) {
-	in, subject := providerNamespace{provider, report.Subject.Namespace}, reader.Ref{Kind: report.Subject.Kind, Name: report.Subject.Name}
+	in := providerNamespace{provider, report.Subject.Namespace}
+	subject := reader.Ref{Kind: report.Subject.Kind, Name: report.Subject.Name}
 	if c.reports[in] == nil {
 		c.reports[in] = map[reader.Ref][]findings.Report{}
 	}

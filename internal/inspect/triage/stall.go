@@ -96,7 +96,8 @@ func (s *Search) findMissingFinding(ctx context.Context, in BasisInput, containe
 	if in.LacksFindings {
 		return nil, nil
 	}
-	tracked, recorded := sets.New[findings.Identity](), map[providerNamespace]string{}
+	tracked := sets.New[findings.Identity]()
+	recorded := map[providerNamespace]string{}
 	for i := range in.Findings {
 		if f := &in.Findings[i]; verify.IsOpen(outcomeOf(f)) {
 			tracked.Insert(findings.IdentityOf(f))

@@ -37,7 +37,8 @@ func (s *scans) renewOffer(
 		return later, err
 	}
 
-	attempt, due := u.DeepCopy(), []int{i}
+	due := []int{i}
+	attempt := u.DeepCopy()
 	attempt.Status.Candidates[i] = imageupdate.WithoutVerdict(attempt.Status.Candidates[i])
 
 	thrifty := s.inspector

@@ -114,7 +114,8 @@ func (f firingAlerts) add(alerts []sinkformat.Alert) {
 
 // logChangedAlerts logs a complete delivery whose firing alerts differ from those of the previous one.
 func (r *Reconciler) logChangedAlerts(ctx context.Context, target notify.Target, m *sinkMemory) {
-	previous, current := sets.KeySet(m.firing), sets.KeySet(m.delivery.firing)
+	previous := sets.KeySet(m.firing)
+	current := sets.KeySet(m.delivery.firing)
 
 	before := notify.StatusOf(target.Policy, target.Sink.Name)
 	if isRestart := m.firing == nil && meta.IsStatusConditionTrue(before.Conditions, candorv1alpha1.ConditionReady); isRestart {
