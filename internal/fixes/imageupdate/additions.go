@@ -16,7 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
-// Outlook predicts how Candor would treat the vulnerabilities of a candidate once it runs.
+// Outlook predicts which vulnerabilities of a candidate would be suppressed or exploited once it runs. Judge does not count an addition
+// that would be suppressed, unless it is exploited.
 type Outlook struct {
 	// Rules holds the rules that apply in the namespace.
 	Rules    suppression.Rules
@@ -62,8 +63,10 @@ func (o Outlook) predictFindings(r Replacement) []*candorv1alpha1.Finding {
 	return predicted
 }
 
-// AdditionsHash returns the value for a judged candidate's additionsHash. No Finding has the added vulnerabilities, so nothing else shows
-// that one of them has been suppressed or exploited since. The hash is empty while no rule or new exploit concerns the listed ones.
+// AdditionsHash returns the value for a judged candidate's additionsHash. No Finding has the added vulnerabilities, so nothing else
+// shows that one of them has been suppressed or exploited since. If the hash changes, the imageupdate controller removes the verdict,
+// so that c is scanned again. The hash covers only the additions in c's Top lists, and is empty while no rule or new exploit concerns
+// them.
 func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replacement) string {
 	var facts []string
 	for _, v := range listAdditions(c) {
@@ -105,7 +108,7 @@ func encodeSelection(rule *suppression.Rule) string {
 	return string(encoded)
 }
 
-// HasAdditions reports whether c's verdict depends on vulnerabilities that it adds.
+// HasAdditions reports whether c adds a vulnerability whose suppression or exploitation could change its verdict.
 func HasAdditions(c candorv1alpha1.Candidate) bool { return len(listAdditions(c)) > 0 }
 
 // DependsOnSuppressions reports whether the start or end of a Suppression for an added vulnerability can change c's verdict.

@@ -13,6 +13,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 )
 
+// The imageupdate controller's chooseAdvice selects at most one advice for status.advice. AdviseInstallation comes first. With an
+// offer, AdviseOwner follows, and then AdviseRestart. Without one, AdviseWithoutOffer decides. An image that a chart sets gets only the
+// last.
+
 const (
 	// maxAdvice is the maximum length of an ImageUpdate's status.advice.message.
 	maxAdvice = 2048
@@ -22,13 +26,13 @@ const (
 
 // Owner is the resource from which an operator or OLM creates a workload.
 type Owner struct {
-	// Kind and Name identify the resource, which is in Namespace.
+	// Kind and Name identify the resource, which is in Namespace unless it is a ClusterExtension.
 	Kind, Namespace, Name string
 	// IsProvider is true for an add-on of the cluster's provider. The other fields are unset then.
 	IsProvider bool
 	// IsInjector is true if the workload Name only stands in for injected containers, so that their image is scanned.
 	IsInjector bool
-	// IsOLM is true for a ClusterServiceVersion.
+	// IsOLM is true for a ClusterServiceVersion or a ClusterExtension.
 	IsOLM bool
 	// Subscription is nil unless OLM has installed the operator from one that Candor can read.
 	Subscription *Subscription
@@ -77,7 +81,7 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 	return advice != nil && (advice.Action == candorv1alpha1.AdviceApproveInstallPlan || advice.Action == candorv1alpha1.AdviceUpdateOperator)
 }
 
-// AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
+// AdviseInstallation returns the advice for a controller whose offer or best version needs new CRDs, or else nil.
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	// The offer avoids a tag that needs new CRDs, so the best version is chosen again, without the pinned and the declined versions.
 	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithMergeable(u).Status.Candidates})
@@ -95,7 +99,8 @@ func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	}
 }
 
-// AdviseCompanions returns the advice if a tag that may fix vulnerabilities is rejected for one of the images that share it, or else nil.
+// AdviseCompanions returns the advice if a tag that u shares with companions is rejected, whichever image is the cause. It returns nil
+// if there is no such tag, or if scans have shown that each of them removes nothing.
 func AdviseCompanions(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	isHeldBack := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
 		removesNothing := c.Removed != nil && c.Removed.Total == 0

@@ -14,8 +14,10 @@ import (
 // NoTag is the tag of a chart's candidate if the rendering does not show one for the image.
 const NoTag = "none"
 
-// LaterRelease returns the release that Candor does not propose for u's image, but that a person should try. It is nil if none can do more
-// than the offer. A scanned release comes first, and the nearer one wins a tie.
+// LaterRelease returns the release that Candor does not propose for u's image, but that a person should try. That is a candidate beyond
+// the scope, a chart version that cannot be compared, or a chart's gain while u has no offer. The most confirmed removals of exploits
+// win, then a gain, and then the lower version, even if a higher one removes more. The result can be unscanned. It is nil if the offer
+// removes all that has a fix, or if no release may do more than the offer.
 func LaterRelease(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	offer := u.Status.Offer()
 	if offer != nil && offer.RemovesAllFixable {
@@ -97,8 +99,8 @@ func AdviseLaterRelease(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candida
 	return advice
 }
 
-// DescribeLaterRelease returns two sentences about the LaterRelease, for an output that recommends another action first. The
-// result can be empty.
+// DescribeLaterRelease returns the advice about the LaterRelease, for an output that recommends another action first. The result is
+// empty if there is no such release.
 func DescribeLaterRelease(u *candorv1alpha1.ImageUpdate) string {
 	c := LaterRelease(u)
 	if c == nil {
@@ -138,7 +140,7 @@ func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) st
 	case !c.BeyondScope && IsIncomparableChart(c):
 		return c.Message
 	case !c.BeyondScope:
-		// LaterRelease returns a gain within the scope only if another version of the chart is best for the whole release.
+		// LaterRelease returns a gain within the scope only for a chart without an offer, as when another version is best for the release.
 		return "Candor prefers another version for the chart's other images, and updates a release with one version at a time."
 	case u.Status.PullRequest.Declines(c):
 		return DescribeDecline(u.Status.PullRequest, c)

@@ -46,7 +46,9 @@ type Channel struct {
 // KindClusterExtension is the kind with which OLM v1 installs an operator. It has no Subscription.
 const KindClusterExtension = "ClusterExtension"
 
-// adviseOLM returns the advice for an operator that OLM has installed. o is its ClusterServiceVersion or its ClusterExtension.
+// adviseOLM returns the advice for an operator that OLM has installed. o is its ClusterServiceVersion or its ClusterExtension. The
+// advice follows from OLM's state alone, whatever the candidates' verdicts. An InstallPlan that awaits approval comes first. Another
+// channel is advised only if the Subscription's own has been removed or has no newer version.
 func adviseOLM(o Owner) *candorv1alpha1.Advice {
 	if o.Kind == KindClusterExtension {
 		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "Update the operator: allow a newer version or channel in spec.source.catalog of "+
@@ -107,8 +109,9 @@ func (s *Subscription) describePlan(own Channel) string {
 	return "and Candor has not scanned the plan's images"
 }
 
-// describeNextChannel names the nearest newer channel, because many operators cannot skip a minor version. It prefers the series of the
-// Subscription's own channel, and then the default channel.
+// describeNextChannel names the channel with the lowest head above the installed version, because many operators cannot skip a minor
+// version. It prefers the series of the Subscription's own channel, then the default channel, and then any other. Only that last step
+// excludes deprecated and preview channels.
 func (s *Subscription) describeNextChannel(own Channel, installed string) string {
 	if len(s.Channels) == 0 || installed == "" {
 		return "Choose a newer channel, or ask the operator's publisher for a fix."

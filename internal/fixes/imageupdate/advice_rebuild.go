@@ -17,13 +17,16 @@ import (
 type Situation struct {
 	// Needs is nil if no report describes the running image, as during a rescan, or after its tag was pushed again.
 	Needs *Needs
-	// Owner is nil unless an operator or OLM creates the workload.
+	// Owner is nil if the workload has none, or if a chart sets the image.
 	Owner *Owner
 	// IsSearched is false if the search for a better image has failed or has not ended.
 	IsSearched bool
 }
 
-// AdviseWithoutOffer returns the advice for an image that has neither a proposal nor a trade-off, or nil if nothing is known to do.
+// AdviseWithoutOffer returns the advice for an image that has neither a proposal nor a trade-off, or nil if nothing is known to do. A
+// better build comes first, then the first case that applies, so a rebuild is the last resort. The controller prefers
+// AdviseInstallation. Unless there is an owner, it gives no advice while a scan or the wait for the minimum age can still end in an
+// offer.
 func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
 	previous := ptr.Deref(u.Status.Advice, candorv1alpha1.Advice{})
 	if advice := adviseBuild(u, s); advice != nil {
@@ -65,7 +68,8 @@ func isWorthTrying(later *candorv1alpha1.Candidate, needs string) bool {
 	return needs != "" || later.Verdict.IsGain() || later.Chart != nil
 }
 
-// adviseRebuild covers a team's own image and a third party's, because a report does not show who builds the image.
+// adviseRebuild covers a team's own image and a third party's, because a report does not show who builds the image. Instead of a
+// rebuild, it advises waiting if there is nothing to upgrade, or trying a newer tag of another variant if the search has found one.
 func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) *candorv1alpha1.Advice {
 	upgrades := needs.listUpgrades()
 	if len(upgrades) == 0 && needs.EndOfLifeOS == "" {

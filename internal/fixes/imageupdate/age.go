@@ -14,6 +14,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// The minimum age is the policy's fixes.rules.minimumAgeHours, and defaults to 0. It delays the offer, but not a candidate's scan.
+
 // WaitsUntil returns the end of c's wait for the minimum age, or zero if c does not wait. c can be nil. The result can be in the past: only
 // the imageupdate controller ends a wait.
 func WaitsUntil(c *candorv1alpha1.Candidate) time.Time {
@@ -40,8 +42,8 @@ func isYounger(c, other candorv1alpha1.Candidate) bool {
 	return c.MinimumAgeTime.After(other.MinimumAgeTime.Time)
 }
 
-// Awaited returns the better candidate whose wait ends first, or nil if none waits. The versions of other pull requests can be
-// outside the scope, so they come later, and declined ones come last.
+// Awaited returns the gain whose wait ends first, or nil if none waits. It ignores a release beyond the scope that no pull request
+// sets. The versions of other pull requests can be outside the scope, so they come later, and declined ones come last.
 func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	var waiting []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
@@ -76,7 +78,7 @@ func (s *Settings) KeptVersion(status *candorv1alpha1.ImageUpdateStatus) string 
 	return kept.Version()
 }
 
-// KeepWithin returns items, and moves the first one that isKept accepts up to the nth place if it comes later. n must be positive.
+// KeepWithin returns all items, and moves the first one that isKept accepts up to index n-1 if it comes later. n must be positive.
 func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
 	i := slices.IndexFunc(items, isKept)
 	if i < n {
@@ -85,8 +87,8 @@ func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
 	return slices.Concat(items[:n-1], items[i:i+1], items[n-1:i], items[i+1:])
 }
 
-// ApplyMinimumAge sets minimumAgeTime in the candidates and the offer, and withdraws an offer that must wait. It moves the next search
-// forward to the end of a wait, because the publisher may delete the tag in the meantime.
+// ApplyMinimumAge sets minimumAgeTime in the candidates and the offer, and withdraws an offer that must wait. If a gain's wait ends
+// before the next search, it moves that search to the end of the wait, because the publisher may delete the tag in the meantime.
 func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now time.Time) {
 	offer, check := status.Offer(), status.RegistryCheck
 	if offer != nil {

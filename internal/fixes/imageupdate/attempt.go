@@ -12,10 +12,11 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Kustomize and Helm render a user's files within the manager's memory limit. A rendering that exceeds it would kill the manager again after
-// each restart, so each one is recorded before it starts, and the record is removed when it ends.
+// Kustomize and Helm render a user's files in a child process that shares the manager's memory limit. A rendering that exceeds it could
+// kill the manager again after each restart, so each one is recorded before it starts, and the record is removed when it ends. The
+// imageupdate controller stores its record in status.rendering, and the pullrequest controller in status.pullRequest.rendering.
 
-// The delay after an interrupted rendering starts at minRenderDelay, and doubles with each further one.
+// The delay counts from when the interrupted rendering was recorded. It starts at minRenderDelay, and doubles with each further one.
 const minRenderDelay, maxRenderDelay = 15 * time.Minute, 24 * time.Hour
 
 // InterruptedError means that a rendering must wait, because the previous one may have exhausted the container's memory.
@@ -28,14 +29,15 @@ func (e *InterruptedError) Error() string {
 }
 
 // NextAttempt returns the record to store before a rendering for u. last is the stored one, or nil. process identifies this run of the
-// manager, so a record with another process shows that the manager has stopped during a rendering. The error is an *InterruptedError.
+// manager, so a record with another process shows that the manager has stopped during a rendering, whatever the cause. The error is an
+// *InterruptedError.
 func NextAttempt(
 	last *candorv1alpha1.RenderAttempt, u *candorv1alpha1.ImageUpdate, process string, now time.Time,
 ) (*candorv1alpha1.RenderAttempt, error) {
 	next := &candorv1alpha1.RenderAttempt{Process: process, RetryHash: Hash(u.Annotations[candorv1alpha1.AnnotationRetry])}
 	switch {
 	case last == nil || last.RetryHash != next.RetryHash:
-		// Nothing was interrupted, or a user has asked for another attempt, so the count starts at zero.
+		// Nothing was interrupted, or a user has changed the retry annotation, so the count starts at zero.
 	case last.Process == process && now.Before(last.RetryTime.Time):
 		// The stored record still guards this rendering, which saves a write.
 		return last, nil

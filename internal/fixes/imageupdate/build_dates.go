@@ -26,7 +26,8 @@ const (
 // ImageDates has the dates that a running image and its replacement state. They are zero if the images state none.
 type ImageDates struct{ Running, Offered time.Time }
 
-// NewBuildDates returns the value for the buildDates of a candidate that replaces the given images.
+// NewBuildDates returns the value for the buildDates of a candidate that replaces the given images. It has the latest credible date of
+// the running images and that of the new ones, which can come from different pairs. A time stays zero if no date is credible.
 func NewBuildDates(images []ImageDates, now time.Time) *candorv1alpha1.BuildDates {
 	var dates candorv1alpha1.BuildDates
 	keepLatest := func(latest *metav1.Time, t time.Time) {
@@ -54,8 +55,9 @@ func datesOf(c *candorv1alpha1.Candidate) candorv1alpha1.BuildDates {
 	return ptr.Deref(c.BuildDates, candorv1alpha1.BuildDates{})
 }
 
-// IsFarOlder reports whether c was built long before the running image, as a mistyped tag or one from an abandoned numbering scheme was.
-// Such an image can lack a vulnerability merely because it predates it. If the tags have no order, any earlier date is too early.
+// IsFarOlder reports whether c was built long before the running image, as a mistyped tag or one from an abandoned numbering scheme
+// was. Such an image can lack a vulnerability merely because it predates it, so PlanScan rejects it without a scan. For an AdviceOnly
+// build, any earlier date is too early. The result is false if either date is unknown.
 func IsFarOlder(c candorv1alpha1.Candidate) bool {
 	dates, maxLag := datesOf(&c), maxBuildLag
 	if c.AdviceOnly {

@@ -17,7 +17,8 @@ import (
 // A team's own image often has a commit or a build number as its tag, so no tag is newer. Its pipeline usually also pushes each build as
 // latest or main. Candor has that build scanned, and only advises it, because deploying a newer commit is a release decision.
 
-// buildScanInterval is the minimum time between two scans of an image's newer builds. A team can push dozens of builds a day.
+// buildScanInterval is the minimum time between two scans of an image's newer builds, unless a user changes the settings or the retry
+// annotation. A team can push dozens of builds a day.
 const buildScanInterval = 24 * time.Hour
 
 const dayLayout = "2 January 2006"
@@ -44,13 +45,14 @@ func IsMovingTag(tag string) bool {
 	return tag != "" && !IsVersioned(tag) && !buildID.MatchString(tag) && !isNumbered
 }
 
-// NamesOneBuild reports whether image is referenced by a commit, a date, a build number or only its digest.
+// NamesOneBuild reports whether image has a known digest, and either no tag or one that is only a commit, a date or a build number.
 func NamesOneBuild(image candorv1alpha1.Artifact) bool {
 	isUnordered := !IsVersioned(image.Tag) && !IsMovingTag(image.Tag)
 	return image.Digest != "" && isUnordered && plainBuild.MatchString(strings.ToLower(image.Tag))
 }
 
-// BuildSearch finds the candidates of an image for which NamesOneBuild is true.
+// BuildSearch finds the candidates of an image for which NamesOneBuild is true. The controller runs it only if the image has no other
+// candidate. It skips an image that OLM installs, and one without a tag whose workload has an owner.
 type BuildSearch struct {
 	Image candorv1alpha1.Artifact
 	// Earlier holds the candidates whose verdicts still apply.
@@ -67,7 +69,8 @@ type Builds struct {
 	Message string
 }
 
-// Run finds the new image under the running tag, or else the newest build.
+// Run tries the running tag, and then the newestTags in their order. It stops at the first other image that is not already known to be
+// rejected or far older, or at one of the newestTags that refers to the running image. It does not compare the tags' build dates.
 func (s BuildSearch) Run() (Builds, error) {
 	tags := newestTags
 	if s.Image.Tag != "" {
@@ -139,8 +142,8 @@ func CommitOf(running, build string) string {
 	return build[:len("c41d7e0")]
 }
 
-// adviseBuild returns the advice to run a newer build. It returns nil if none is better, or if all that the build removes has been
-// suppressed or withdrawn since its scan. A build that leaves the only exploited vulnerabilities is not the step either.
+// adviseBuild returns the advice to run the first build that is a gain and was not rolled back. It returns nil if there is none, if all
+// that the build removes has been suppressed or withdrawn since its scan, or if it removes no exploit and leaves one that has a fix.
 func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
 	isDeployable := func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Verdict.IsGain() && !IsRolledBack(&c) }
 	i := slices.IndexFunc(u.Status.Candidates, isDeployable)

@@ -12,8 +12,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ChooseFor returns u's offer. others holds the other ImageUpdates of the release, which share their pull request with u. The
-// result is nil if the best version for the release does not change u's image.
+// ChooseFor returns u's offer. u must be a result of WithProposable, because nothing here checks the scope. others holds the other
+// ImageUpdates of the release, which share their pull request with u. The result is nil if Choose finds none, or if the best version
+// for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	status := withSharedPullRequest(u, others).Status
 	best := Choose(&status)
@@ -61,8 +62,10 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 	return &shared
 }
 
-// Choose returns the proposal or trade-off for a status whose candidates all have verdicts. Among equally good candidates, the first one wins.
-// A candidate that waits for the minimum age is never chosen.
+// Choose returns the gain with the highest benefit, or nil. Among equally good candidates, the first in status.candidates wins, which
+// for tags follows the order of NewerTags. A pinned gain stays if it is merged, or if none can replace it. A candidate that waits for
+// the minimum age is chosen only if it is merged. A declined gain ranks last, but can still be the offer, which then gets no pull
+// request.
 func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	gains := slices.DeleteFunc(listGains(status), func(c *candorv1alpha1.Candidate) bool { return mustWait(status, c) })
 	isPinned := func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) && !IsRolledBack(c) }
@@ -127,9 +130,9 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 	}
 }
 
-// Supersedes reports whether c is worth another review. That is so if it removes more exploited vulnerabilities than other. If it removes
-// as many, a better candidate supersedes a trade-off. Otherwise, the CRITICAL ones decide, unless only c is younger than the minimum age.
-// Unconfirmed removals do not count.
+// Supersedes reports whether c is worth another review. The first difference decides: a gain that needs no unconfirmed removals wins,
+// then the one that removes more exploits, and then a better candidate over a trade-off. Otherwise, c must have a higher netCritical,
+// and must not be young unless other is too. Unconfirmed removals do not count, and neither do severities below CRITICAL.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case isUnproven(c) != isUnproven(other):

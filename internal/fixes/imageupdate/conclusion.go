@@ -15,7 +15,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Conclusion describes the offer of an ImageUpdate, or explains why it has none. It becomes the Ready condition.
+// Conclusion describes the offer of an ImageUpdate, or explains why it has none. It becomes the Ready condition, which is also True if
+// the search has found nothing better, or if a gain waits for the minimum age.
 type Conclusion struct {
 	Status          metav1.ConditionStatus
 	Reason, Message string
@@ -39,7 +40,9 @@ type SearchFacts struct {
 	ScanObstacle string
 }
 
-// Conclude returns the Conclusion for an ImageUpdate that has verdicts on all candidates that can be proposed.
+// Conclude returns the Conclusion for an ImageUpdate that has verdicts on all candidates that can be proposed, and whose offer is
+// already set. Only those candidates decide the status and the reason. An offer or a waiting gain takes precedence over a failed search
+// or scan.
 func Conclude(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion {
 	conclusion := concludeSearch(WithProposable(u), facts)
 	conclusion.Message += describeBuilds(u)
@@ -49,7 +52,7 @@ func Conclude(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion {
 	return conclusion
 }
 
-// IsUnmovedFloatingTag reports whether u's tag can move, and the search has found no other image for it.
+// IsUnmovedFloatingTag reports whether u's tag can move, and the search has found no other image for it, possibly because it failed.
 func IsUnmovedFloatingTag(u *candorv1alpha1.ImageUpdate) bool {
 	if kind := KindOf(u); kind == candorv1alpha1.SearchNone || kind == candorv1alpha1.SearchChart {
 		return false
@@ -157,7 +160,8 @@ func describeUnmovedTag(u *candorv1alpha1.ImageUpdate) string {
 	return "The tag still refers to the running image."
 }
 
-// describeBuilds returns what the search for a newer build has found, unless the advice has it. The result starts with a space.
+// describeBuilds returns the messages of the search for a newer build, and of the builds that no scan has compared. Each starts with a
+// space.
 func describeBuilds(u *candorv1alpha1.ImageUpdate) string {
 	var text string
 	if check := u.Status.RegistryCheck; check != nil && check.BuildsMessage != "" {

@@ -40,7 +40,8 @@ func NameCompanions(u *candorv1alpha1.ImageUpdate) string {
 	return nameFirst(names)
 }
 
-// WithCompanions returns c with the given companions. It keeps the verdict only if they are unchanged.
+// WithCompanions returns c with the given companions. It keeps the verdict only if they are unchanged. Otherwise, c needs a new scan,
+// or is rejected without one if the registry lacks a companion's new tag.
 func WithCompanions(c candorv1alpha1.Candidate, companions []candorv1alpha1.ImageChange) candorv1alpha1.Candidate {
 	if slices.Equal(c.Companions, companions) {
 		return c
@@ -56,8 +57,9 @@ func WithCompanions(c candorv1alpha1.Candidate, companions []candorv1alpha1.Imag
 // isUnpublished reports whether the registry lacks a companion's new tag, for which the search then stores no digest.
 func isUnpublished(change candorv1alpha1.ImageChange) bool { return change.To.Digest == "" }
 
-// NeedsNewCRDs reports whether a tag is a minor version of a controller whose CRDs the origin also applies. Such a version can fail to
-// start with the old CRDs. If that happens to Flux, it cannot even fetch the revert.
+// NeedsNewCRDs reports whether the origin applies the CRDs of u's controller, and tag is neither the running tag nor a newer patch. It
+// compares no CRDs. Such a version can fail to start with the old ones. If that happens to Flux, it cannot even fetch the revert.
+// ChooseFor therefore ranks the tag like a declined one, Candor makes no edit for it, and AdviseInstallation names the remedy.
 func NeedsNewCRDs(u *candorv1alpha1.ImageUpdate, tag string) bool {
 	// ReleaseOf is nil unless the candidates are versions of a chart. This rule is only for an edit that changes a tag.
 	if CouplingOf(u).CRDs == "" || ReleaseOf(u) != nil || tag == u.Spec.Image.Tag {

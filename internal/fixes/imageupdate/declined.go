@@ -10,6 +10,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// Package pullrequest records the declined versions, and Choose ranks them last. This file only finds and describes them.
+// PullRequestStatus.Declines is also true for a candidate from which a workload has gone back, which may have had no pull request.
+
 // Decline is a declined version with its pull request. The link is kept, because a routine update can later become the fix for an exploit.
 type Decline = candorv1alpha1.DeclinedPullRequest
 
@@ -41,8 +44,9 @@ func DeclineFor(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidat
 	return Decline{}
 }
 
-// FindObjectingDecline returns the declined update that makes the update to a version need a review. The boolean is false if there is none.
-// Closing a larger update is the usual way to postpone it, and is no objection to a smaller fix.
+// FindObjectingDecline returns the latest declined update that makes the update to a version need a review. The boolean is false if
+// there is none. Closing a larger update is the usual way to postpone it, so a closed major update is no objection to any version, and
+// a closed minor update is none to a patch. A known revert always is one.
 func FindObjectingDecline(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, version string) (Decline, bool) {
 	for _, declined := range slices.Backward(pr.DeclinedTags) {
 		d := FindDecline(pr, declined)
@@ -72,7 +76,7 @@ func FindDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1al
 	return fix
 }
 
-// DescribeDecline says why Candor does not propose a candidate that pr declines, and how to take it after all.
+// DescribeDecline returns why Candor does not propose a candidate that pr declines, and how to take it after all.
 func DescribeDecline(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
 	const format = "%s, so Candor does not propose this version again. To take the update after all, %s."
 	d := DeclineFor(pr, c)
