@@ -30,7 +30,7 @@ type Problem struct {
 	Severity  candorv1alpha1.Severity `json:"severity"`
 	// Owner is the owner of the Finding that represents the group.
 	Owner string `json:"owner,omitempty"`
-	// Reason is the result of Describe. RankFindings does not set it.
+	// Reason is the result of Describe, which GroupProblems sets. AddUpdates can append to it.
 	Reason string `json:"reason"`
 	// Exploited lists the IDs of vulnerabilities with known exploits. If the list omits some of them, ExploitedTotal is their full number.
 	Exploited      []string    `json:"exploited,omitempty"`
@@ -44,15 +44,16 @@ type Problem struct {
 	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
 	// IsIdle is true if the workload has no Pods. The other workloads then have none either.
 	IsIdle bool `json:"idle,omitempty"`
-	// Update is set if a better image is known.
+	// Update is set by AddUpdates if a better image is known.
 	Update *Update `json:"update,omitempty"`
 
 	finding *candorv1alpha1.Finding
 	urgency urgency.Group
 }
 
-// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first. running
-// can be nil.
+// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, and omits stale Findings.
+// Groups without Pods come last. Otherwise a group ranks by the urgency of its most urgent ID, then by EPSS, the number of equally urgent
+// IDs, the number of Findings, and age (urgency.Group). running can be nil.
 func RankProblems(findings []candorv1alpha1.Finding, running coverage.Running, now time.Time) []Problem {
 	return GroupProblems(RankFindings(findings, running, now), now)
 }
@@ -118,7 +119,8 @@ func trueFirst(a, b bool) int {
 	}
 }
 
-// Describe explains the Problem's position in the ranking, such as "overdue by 5d; 1 high; 1 fixable".
+// Describe explains the Problem's position in the ranking, such as "overdue by 5d; 1 high; 1 fixable". For a Finding that is
+// suppressed or no longer open, it returns the last known entries, the ending or the summary instead.
 func (p *Problem) Describe(now time.Time) string {
 	if f := p.finding; isStale(f) && HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 {
 		return "last known: " + strings.Join(DescribeEntries(f), "; ")
@@ -167,7 +169,8 @@ func describeDeadline(p *Problem, now time.Time) []string {
 	return parts
 }
 
-// DescribeEntries counts the distinct, unsuppressed IDs. If they are not vulnerabilities, it also describes the first one.
+// DescribeEntries counts the distinct, unsuppressed IDs of vulnerabilities and failed checks. For other providers, or without a complete
+// history, it uses the evidence's counts of entries. For entries that are not vulnerabilities, it also quotes one message.
 func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	const maxBytes = 80
 	evidence := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{})

@@ -22,6 +22,7 @@ func lacksSeverity(e findings.Entry) bool {
 }
 
 // withRecordedRanks gives the entries without a severity the one that f records for their IDs. It does not modify entries. f can be nil.
+// Searches and upgrade plans use it to show the same severity as the Finding. An ID that f does not record keeps the report's Rank.
 func withRecordedRanks(entries []findings.Entry, f *candorv1alpha1.Finding) []findings.Entry {
 	if f == nil || !slices.ContainsFunc(entries, lacksSeverity) {
 		return entries

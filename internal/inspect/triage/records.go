@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Record holds IDs of one Finding that have the same history and the same deadline. An ID that was closed and has returned is in several
-// Records.
+// Record holds IDs of one Finding that have the same history and the same deadline. An ID that returns more than 7 days after its fix is
+// in several Records. After an earlier return it has only one.
 type Record struct {
 	Finding *candorv1alpha1.Finding
 	IDs     []string
@@ -60,7 +60,8 @@ const (
 )
 
 // ListRecords returns the open and the closed IDs of a Finding. The policies that govern the Finding are used only if it is open and does
-// not record its deadlines. A replaced Finding has no Records, because its history continues in its successor.
+// not record its deadlines. A replaced Finding has no Records, because its history continues in its successor. Open IDs that the
+// history omits at its size limit have none either. Without a history, only the IDs in the evidence's first entries have Records.
 func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) []*Record {
 	return ListRecordsAt(f, policies, time.Time{})
 }
@@ -294,7 +295,7 @@ func listStoredItems(f *candorv1alpha1.Finding) []history.Item {
 	return items
 }
 
-// State returns the current state of the IDs.
+// State returns the current state of the IDs. Last known IDs have the state Stale, even if they are overdue.
 func (r *Record) State(now time.Time) RecordState {
 	switch {
 	case r.IsFixed() && r.Suppressed:
@@ -344,7 +345,8 @@ func (r *Record) isPresentAt(t time.Time) bool {
 
 func (r *Record) isSuppressedAt(t time.Time) bool { return r.Suppressed && !r.SuppressionTime.After(t) }
 
-// IsOpenAt reports whether the IDs were present and unsuppressed at a time. The history does not record suppressions that have ended.
+// IsOpenAt reports whether the IDs were present and unsuppressed at a time. It ignores suppressions that have ended, although the
+// history can have them. To include those, list the Records for that time with ListRecordsAt.
 func (r *Record) IsOpenAt(t time.Time) bool {
 	return r.isPresentAt(t) && !r.isSuppressedAt(t)
 }
@@ -372,7 +374,8 @@ func (r *Record) urgencyAt(t time.Time) urgency.Entry {
 	return urgency.Entry{IsExploited: r.IsExploited, IsFixable: !r.NoFix, IsOverdue: r.IsOverdueAt(t), Rank: r.Rank}
 }
 
-// CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by urgency without deadlines, and by age.
+// CompareRecords sorts current IDs before closed ones. Next comes the latest ClosedTime, which puts last known IDs before those that are
+// still reported. It then sorts unsuppressed IDs first, by urgency without deadlines, and oldest first.
 func CompareRecords(a, b *Record) int {
 	if a == b {
 		return 0

@@ -13,13 +13,14 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
-// Remedies collects the updates of one cluster that remove the vulnerabilities which a user has looked up.
+// Remedies collects the updates of one cluster that remove the vulnerabilities which a user has looked up, with `kubectl candor cve`
+// or on the page of a vulnerability.
 type Remedies struct {
 	index    nextstep.Index
 	findings sets.Set[*candorv1alpha1.Finding]
 	updates  sets.Set[*candorv1alpha1.ImageUpdate]
-	// later holds the ImageUpdates whose step leaves a vulnerability that a later release removes. That release is outside the range of
-	// versions that the policy allows Candor to propose.
+	// later holds the ImageUpdates whose step leaves a vulnerability that a later release removes. Candor does not propose that release,
+	// for example because it is outside the range of versions that the policy allows.
 	later sets.Set[*candorv1alpha1.ImageUpdate]
 	// searching holds the Findings for whose images Candor has no result yet.
 	searching sets.Set[*candorv1alpha1.Finding]
@@ -34,7 +35,8 @@ func NewRemedies(index nextstep.Index) *Remedies {
 }
 
 // Add collects the update that removes a vulnerability from a Finding's container, and returns its version. The result is empty unless a
-// scan has proven the removal.
+// scan has proven the removal. The offered or advised version takes precedence, even if it was declined, and a later release is the
+// fallback. hasFix matters only if the ImageUpdate does not store all removed IDs.
 func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string {
 	u := r.index.For(f)
 	if version := u.VersionWithout(id, hasFix); version != "" {
@@ -61,7 +63,7 @@ func isSearching(u *nextstep.Update) bool {
 	return u.State == nextstep.Waiting || u.State == nextstep.Blocked
 }
 
-// CountSearching returns the number of containers that have no update because Candor has not finished its search.
+// CountSearching returns the number of containers that have no update because Candor's search is running or blocked.
 func (r *Remedies) CountSearching() int { return r.searching.Len() }
 
 // Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.

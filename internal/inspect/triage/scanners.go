@@ -13,7 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Scanners says which vulnerability scanners the policies select. The zero value has none.
+// Scanners holds the vulnerability scanners that are in use: those that a policy, an open Finding or a stale Finding names. A Search uses
+// it to decide which missing reports need a warning. It does not limit which reports are searched. The zero value has none.
 type Scanners struct {
 	policies policy.Set
 	// recorded holds spec.selection of an open or stale Finding. It shows the filter even if the user cannot read the policies.
@@ -24,7 +25,7 @@ type Scanners struct {
 	hasFetchFailed bool
 }
 
-// NewScanners returns the scanners that the policies or the current Findings name.
+// NewScanners omits the provider that scans Kubernetes itself.
 func NewScanners(policies policy.Set, list []candorv1alpha1.Finding) Scanners {
 	s := Scanners{policies: policies, recorded: map[providerNamespace]string{}}
 	for _, p := range policies.All() {
@@ -51,7 +52,8 @@ func (s Scanners) Uses(name string) bool { return slices.Contains(s.used, name) 
 // UsesOnlyOthers reports whether scanners are selected, and the given one is not among them.
 func (s Scanners) UsesOnlyOthers(name string) bool { return len(s.used) > 0 && !s.Uses(name) }
 
-// filtersIn returns the filter of each scanner that is selected in a namespace. An unknown filter is nil.
+// filtersIn returns the filter of each scanner that is selected in a namespace. A Finding's selection takes precedence over the policies.
+// An unknown filter is nil.
 func (s Scanners) filtersIn(namespace string) map[string]*policy.Filter {
 	filters, policies := map[string]*policy.Filter{}, s.policies.For(findings.Identity{Namespace: namespace})
 	for _, name := range s.used {

@@ -37,7 +37,8 @@ type Occurrence struct {
 	Update string `json:"update,omitempty"`
 	// File is the path of a library in the image, if the report has it. Several paths are separated by ", ".
 	File string `json:"file,omitempty"`
-	// FirstSeenTime is zero if no Finding's history lists the vulnerability.
+	// FirstSeenTime and IsSuppressed are set by Query.AddHistory, not by Search.Run. FirstSeenTime is zero unless the history of one of
+	// the container's Findings lists the ID as open.
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 	// IsSuppressed is true if a Finding records the vulnerability as suppressed.
 	IsSuppressed bool `json:"suppressed,omitempty"`
@@ -115,7 +116,8 @@ type run struct {
 }
 
 // Run searches the reports, and those Findings that may have entries that the reports lack. It searches only the workloads that includes
-// accepts. Call Prepare first.
+// accepts. It applies no policy and no Suppression to the reports, so it also finds entries that are suppressed or in no Finding.
+// `kubectl candor cve` and the pages call it, after Prepare.
 func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Result {
 	r := &run{query: q, occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
 	for i := range s.index.reported {
@@ -239,7 +241,7 @@ func (s *run) add(id findings.Identity, image string, entries []findings.Entry, 
 }
 
 // sortOccurrences sorts occurrences and removes duplicates. An occurrence without a package, such as an adapter's copy of a result, is a
-// duplicate of any occurrence with a package in the same container or workload.
+// duplicate of one with a package and the same ID in the same container, or in the same workload if it names no container.
 func sortOccurrences(all []Occurrence) []Occurrence {
 	if slices.ContainsFunc(all, func(o Occurrence) bool { return o.Package == "" }) {
 		all = removeCopies(all)

@@ -37,7 +37,8 @@ type FixedOccurrence struct {
 type location struct{ namespace, workload, container string }
 
 // AddHistory sets FirstSeenTime and IsSuppressed in the occurrences that Search.Run returned. It returns the other containers in which the
-// vulnerability was fixed, and the reasons why either may be missing.
+// vulnerability was fixed, and the reasons why either may be missing. Only a searched ID finds a fix, because a history has no packages.
+// A Finding yields at most one: its matching ID that was closed last, if that was fixed and no matching ID is open.
 func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
 	// recorded has a map of the open IDs for each container that has an occurrence, and nil for all other containers.
 	fixed, recorded := []FixedOccurrence{}, map[location]map[string]history.Item{}

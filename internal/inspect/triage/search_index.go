@@ -79,8 +79,11 @@ type preparation struct {
 	filters map[string]map[string]*policy.Filter
 }
 
-// Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and precede Run. It can be
-// concurrent with the inventory's other calls only after Basis has run, which fills the inventory's caches.
+// Prepare finds the reports and the Findings that Run must search. An open or stale Finding is searched in addition to the reports, unless
+// these describe its container without a gap and it has no spec.observedReason. Ended Findings are not searched.
+//
+// Prepare must follow the last Add, and precede Run. It can be concurrent with the inventory's other calls only after Basis has run, which
+// fills the inventory's caches.
 func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) error {
 	containers, err := s.inventory.checkCoverage(ctx, list, s.Scanners, now)
 	if err != nil {
@@ -219,7 +222,8 @@ func (s *preparation) filtersIn(namespace string) map[string]*policy.Filter {
 	return s.filters[namespace]
 }
 
-// expects reports whether a scanner should report on a namespace. Where no scanner is selected, all that are in use should.
+// expects reports whether a scanner should report on a namespace. Where no scanner is selected, all that are in use should. If none is in
+// use anywhere, every scanner should.
 func (s *preparation) expects(reportType findings.ReportType, namespace string) bool {
 	filters := s.filtersIn(namespace)
 	if len(filters) == 0 {

@@ -15,6 +15,7 @@ import (
 )
 
 // A search can miss a vulnerability in a container that is scanned: if only its Finding was read, or if the report uses another ID.
+// This file adds the warnings about both cases to the result of Search.Run, and changes no occurrence. search.go has the other warnings.
 
 // unreadWorkload is a workload whose scanner's reports were not read. A search knows only its Findings, which have the entries that the
 // filter selects. An unknown filter is nil.
@@ -82,7 +83,8 @@ func findVendorAdvisory(images []reportedImage) string {
 	return ""
 }
 
-// describeAliases returns the reasons why a searched ID may be reported under another name.
+// describeAliases returns the reasons why a searched ID may be reported under another name. An ID other than a CVE gets a warning if it
+// was found nowhere. A CVE gets one if any container has vendor advisories and no match, even if the CVE was found elsewhere.
 func (s *run) describeAliases() []string {
 	var warnings []string
 	hasCVE := false

@@ -15,9 +15,11 @@ import (
 )
 
 // The scanner rescans each workload on its own schedule, so two reports about one image can differ in age. A vulnerability that the newer
-// scan has found is in all containers that run the image. This file keeps a search from missing it.
+// scan has found is in all containers that run the image. If the newer report still exists, Search.Prepare adds its further IDs to
+// the other containers, where they become ordinary occurrences. If it is gone, Search.Run only warns, and only about a searched ID.
 
-// addLaterScans adds the newest report about each of t's images, if that is about another container. It contributes only further IDs.
+// addLaterScans adds the newest report about each of t's images, if it is newer than t's own. It contributes only further IDs, so an
+// ID that only the older report lists is still found.
 func (s *preparation) addLaterScans(t *containerReports, reportType findings.ReportType) {
 	for _, own := range t.reports {
 		newest := s.findNewestScan(reportType, own.Artifact.Digest)

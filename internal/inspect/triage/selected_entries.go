@@ -48,7 +48,8 @@ func (p *Planner) findIgnored(f *candorv1alpha1.Finding, image candorv1alpha1.Ar
 	return ignored
 }
 
-// SelectedEntries returns those Entries of an open ID that the Finding's upgrade plan is about. The result must not be changed.
+// SelectedEntries returns those Entries of an open ID that the Finding's upgrade plan is about: those that a policy selects and no rule
+// suppresses. If that leaves none, it returns all Entries. Actions and the preview use it. The result must not be changed.
 func (d *Detail) SelectedEntries() []findings.Entry {
 	isIgnored := func(e findings.Entry) bool { return d.Image.ignored.Has(keyOfEntry(e)) }
 	if !slices.ContainsFunc(d.Entries, isIgnored) {

@@ -50,7 +50,8 @@ func ParseKind(word string) string {
 
 // FindMistypedCVE returns a malformed CVE ID in the text of a search, or an empty string. Such an ID matches nothing, which would read as
 // an all-clear. It is accepted if it is part of an ID that the search has found, because a user can type only the start of an ID. A name
-// such as cve-bin-tool is accepted if the search has found anything.
+// such as cve-bin-tool is accepted if the search has found anything. A year alone, as in CVE-2024, and other separators are always
+// accepted. Only `kubectl candor cve` calls it, after the search, and fails with the malformed ID.
 func FindMistypedCVE(text string, foundIDs []string) string {
 	text = dashes.ReplaceAllString(spacedCVE.ReplaceAllString(text, "CVE-$1-$2"), "-")
 	for field := range strings.FieldsSeq(strings.ReplaceAll(strings.ToLower(text), ",", " ")) {
@@ -74,7 +75,7 @@ func FindMistypedCVE(text string, foundIDs []string) string {
 	return ""
 }
 
-// listSpellings returns a lowercase term, and the forms in which reports name the same image or workload.
+// listSpellings returns term, which must be lowercase, and the forms in which reports name the same image or workload.
 func listSpellings(term string) []string {
 	registry, _ := imagename.CutRegistry(term)
 	if name := imagename.Shorten(term); imagename.IsDockerHub(registry) && name != "" {

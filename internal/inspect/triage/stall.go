@@ -41,7 +41,9 @@ func IsManagerStopped(leases []coordinationv1.Lease, now time.Time) bool {
 	return len(leases) > 0 && !slices.ContainsFunc(leases, isHeld)
 }
 
-// findStall returns the first sign that the manager is not running. Few users can read its Lease, so it also looks for undone work.
+// findStall returns the first sign that the manager is not running. Few users can read its Lease, so it also looks for undone work. The
+// result is at most one warning, which Search.Basis stores in Basis.Stalled. The signs are, in this order: Leases that no manager holds, a
+// policy without conditions, a Finding that lacks a selected ID of its report, and a covered container that lacks its Finding.
 func (s *Search) findStall(ctx context.Context, in BasisInput, containers []coverage.Container) ([]string, error) {
 	const advice = " Findings may be outdated. Check that the manager is running."
 	if in.IsManagerStopped {
@@ -139,7 +141,7 @@ func (in BasisInput) chooseFilter(id findings.Identity, recorded string) (filter
 }
 
 // readSettled returns the entries of an identity's reports, unless the manager may still be processing them. f is the identity's open
-// Finding, or nil.
+// Finding, or nil. It returns nothing for fetched reports, so those never show a stall.
 func (s *Search) readSettled(
 	ctx context.Context, reportType findings.ReportType, id findings.Identity, f *candorv1alpha1.Finding, now time.Time,
 ) ([]findings.Entry, error) {

@@ -17,7 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// Window is the period of a Summary. Changes are counted from Recent to End.
+// Window is the period of a Summary. New and fixed IDs are counted from Recent to End, but Days and FixTimes cover Start to End.
+// The overview page uses 7 days for the former and 125 days for the latter. An exported report uses its period for both.
 type Window struct{ Start, Recent, End time.Time }
 
 // Counts holds a number for each findings.Rank.
@@ -35,7 +36,8 @@ func (c Counts) Total() (total int) {
 type Tally struct {
 	Vulnerabilities int `json:"vulnerabilities"`
 	Containers      int `json:"containers"`
-	// Occurrences counts an ID once for each container. It is the unit of progress, because every fix changes it.
+	// Occurrences counts an ID once for each container. It is the unit of progress, because every fix changes it. A Window adds up the
+	// Records, so it counts an ID twice if two of them have it for one container. ListVulnerabilities counts it once.
 	Occurrences int `json:"occurrences"`
 }
 
@@ -287,5 +289,6 @@ func (t *fixTimer) result() FixTime {
 	return result
 }
 
-// IsLate reports whether most fixes missed their deadline. The Median cannot tell, because a deadline can start when a fix is available.
+// IsLate reports whether more than half of the fixes with a deadline missed it. The Median does not show that, because a deadline can
+// start when a fix is available.
 func (t FixTime) IsLate() bool { return 2*t.OnTime < t.WithDeadline }

@@ -34,13 +34,14 @@ type TimelineEntry struct {
 	Time metav1.Time `json:"time"`
 	// Change is the outcome for IDs that were closed without being fixed.
 	Change candorv1alpha1.Change `json:"change"`
-	// IDs starts with the exploited IDs, followed by the most severe.
+	// IDs starts with those that the Finding's evidence lists as exploited, followed by the most severe.
 	IDs []string `json:"ids"`
 	// FixedBy is the image that brought a fix, if the history has it.
 	FixedBy string `json:"fixedBy,omitempty"`
 }
 
-// Timeline returns the recorded changes to f's IDs, oldest first.
+// Timeline returns the recorded changes to f's IDs, oldest first, for `kubectl candor why` and the page of a Finding. It is not a complete
+// log: an item of the history contributes only its latest return or escalation, and only the latest start or end of a suppression.
 func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 	type moment struct {
 		time    int64

@@ -117,8 +117,9 @@ func chartOf(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *candorv1alpha1.
 	}
 }
 
-// ListUpdates returns the rows for the ImageUpdates that name one of the selected Findings, most urgent first. The images of a chart's
-// release share a row. So do the namespaces that run an image, unless their next steps differ.
+// ListUpdates returns the rows for the ImageUpdates that name one of the selected Findings and are not obsolete, with or without a better
+// version. The images of a chart's release share a row, with the exceptions in chartOf. So do the namespaces that run an image, unless
+// their updateKeys differ. A row's position follows the first Task of its Findings, not the row's own Severity (CompareUpdates).
 func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*UpdateRow {
 	return listUpdates(updates, selected, stepAt(now), now)
 }
@@ -229,7 +230,8 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 	r.IsOverdue = worst.IsOverdue
 }
 
-// CompareUpdates follows the order of the rows' Tasks. Rows without a Task come last.
+// CompareUpdates follows the order of the rows' Tasks, which is by urgency. However, an update that continues without a user comes after
+// the other Tasks, unless it is for an exploited vulnerability. Tasks without Pods follow, and rows without a Task come last.
 func CompareUpdates(a, b *UpdateRow) int {
 	byTask := trueFirst(a.task != nil, b.task != nil)
 	if a.task != nil && b.task != nil {

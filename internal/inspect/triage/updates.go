@@ -15,7 +15,8 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
-// Update is the state of the search for a better version of a Finding's image.
+// Update is the state of the search for a better version of a Finding's image, as `kubectl candor top` and `fix` show it. For the
+// list of updates, see UpdateRow.
 type Update struct {
 	// Name is the name of the ImageUpdate.
 	Name  string                          `json:"name"`
@@ -25,7 +26,8 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
 	PullRequest string                    `json:"pullRequest,omitempty"`
 	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
-	// PullRequestMessage is the message of the PullRequest condition, unless a pull request is ready to merge or none is due.
+	// PullRequestMessage is the message of the PullRequest condition, unless a pull request is ready to merge, there is neither an offer
+	// nor an open pull request, or a rule of package judgment forbids the merge.
 	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
 	// TradeOff is set instead of Proposal if a user has to decide.
 	TradeOff *candorv1alpha1.Candidate `json:"tradeOff,omitempty"`

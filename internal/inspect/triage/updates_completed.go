@@ -32,7 +32,9 @@ type CompletedUpdate struct {
 	Findings []*candorv1alpha1.Finding `json:"-"`
 }
 
-// ListCompletedUpdates returns the latest first. It reads the Findings, because an ImageUpdate does not record why it became obsolete.
+// ListCompletedUpdates returns one element for each image that has fixed vulnerabilities within completedPeriod, the latest first. It omits
+// IDs that are open again, and fixes that name no image. It reads the Findings, because an ImageUpdate does not record why it became
+// obsolete.
 func ListCompletedUpdates(selected []*candorv1alpha1.Finding, now time.Time) []*CompletedUpdate {
 	isRecent := func(d candorv1alpha1.EntryDates) bool {
 		return d.FixedBy != "" && now.Sub(d.ClosedTime.Time) <= completedPeriod

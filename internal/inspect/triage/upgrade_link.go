@@ -16,7 +16,8 @@ import (
 )
 
 // SelectUpgraded returns the details that a package's upgrade removes. name is a text such as "deb libssl3 3.0.9-1 to 3.0.11-1". Versions
-// before 0.6.0 put such names into links, which users have saved.
+// before 0.6.0 put such names into links, which users have saved. The pages call it only if no Action has the name. The upgrades are
+// computed from the given details, so a saved name matches nothing once its target version has changed.
 func SelectUpgraded(details []*Detail, name string) []*Detail {
 	entries := sets.New[findings.Entry]()
 	for _, d := range details {

@@ -16,7 +16,8 @@ import (
 // Vulnerability combines the Records that have one ID.
 type Vulnerability struct {
 	ID string
-	// Rank is the highest severity. FirstSeenTime and DueTime are the earliest times, and FixedTime is the latest.
+	// Rank is the highest severity. FirstSeenTime and DueTime are the earliest times, and FixedTime is the latest. DueTime considers only
+	// current, unsuppressed IDs.
 	Rank                              findings.Rank
 	FirstSeenTime, DueTime, FixedTime time.Time
 	IsExploited, HasFix               bool
@@ -33,7 +34,8 @@ type Vulnerability struct {
 	last, lastFixable int
 }
 
-// ListVulnerabilities returns the IDs of the details, most urgent first. The details of a container must be adjacent.
+// ListVulnerabilities returns the IDs of the details, most urgent first, then those in the most containers. It filters nothing, so the
+// caller decides whether closed and suppressed IDs count. The details of a container must be adjacent.
 func ListVulnerabilities(details []*Detail, now time.Time) ([]*Vulnerability, Tally) {
 	var all []*Vulnerability
 	byID, containers := map[string]*Vulnerability{}, 0

@@ -32,8 +32,8 @@ const (
 	maxTextBytes = 300
 )
 
-// History holds a Finding and the resources that explain its state in `kubectl candor why`. It is not the Finding's spec.history. Resources
-// that the user cannot read are omitted.
+// History holds a Finding and the resources that explain its state in `kubectl candor why` and on the Finding's page. It is not the
+// Finding's spec.history. Resources that the user cannot read are omitted, and the page passes no Events and no Explanation.
 type History struct {
 	Finding         *candorv1alpha1.Finding
 	Policies        []candorv1alpha1.SignalPolicy
@@ -61,7 +61,8 @@ const (
 	unknown = "unknown"
 )
 
-// Steps returns the Finding's history as a list of steps, each with a reason.
+// Steps describes the Finding's current state in a fixed order of rows: Seen, the known exploits, Notified for each sink, Explained,
+// Suppressed, Due, and the latest events. Timeline has the changes to individual IDs.
 func (h *History) Steps(now time.Time) []WhyRow {
 	if h.Finding.Spec.Observed == candorv1alpha1.OutcomeReplaced { // the other steps continue in the new Finding
 		return append([]WhyRow{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
@@ -124,6 +125,7 @@ func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy,
 	}
 }
 
+// notifiedSteps reads no log of messages. DescribeDelivery applies the notifier's rules to the Finding and to the sink's recorded status.
 func (h *History) notifiedSteps(now time.Time) []WhyRow {
 	var steps []WhyRow
 	for i := range h.Policies {
