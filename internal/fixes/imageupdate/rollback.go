@@ -14,13 +14,17 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
-// Git has too many ways to go back for Candor to recognize them all, so Candor detects a rollback in the cluster. The Finding records it,
-// because an ImageUpdate is deleted when its image stops running. From is the image that the workload has left.
+// Git has too many ways to go back for Candor to recognize them all, so package decide detects a rollback in the cluster. The Finding
+// records it, because an ImageUpdate is deleted when its image stops running. From is the image that the workload has left.
+//
+// A candidate with a rollback counts as declined. It keeps its verdict and can still be the offer, but Candor opens no pull request for
+// it. Package pullrequest separately records the reverts that it finds in Git.
 
 // maxRollbacks is the maximum length of an ImageUpdate's spec.rollbacks.
 const maxRollbacks = 16
 
-// listRollbacks returns the value for spec.rollbacks. It omits a version that the running one has overtaken.
+// listRollbacks returns the value for spec.rollbacks: the latest rollback from each image of the running repository, newest first. It
+// omits a version that the running one has overtaken.
 func listRollbacks(running candorv1alpha1.Artifact, group []*candorv1alpha1.Finding) []candorv1alpha1.WorkloadRollback {
 	var all []candorv1alpha1.WorkloadRollback
 	for _, f := range group {
@@ -63,8 +67,8 @@ func ApplyRollbacks(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.Imag
 	}
 }
 
-// FindRollback returns the rollback from one of c's images, or nil. A tag matches only if c changes it. If the tag stays,
-// the digest must match, because a user has rolled back only one of its builds.
+// FindRollback returns the first rollback from an image that c would deploy, or nil. The same digest always matches. The same tag
+// matches only if it is a version and c changes the tag, because otherwise a user has rolled back only one of its builds.
 func FindRollback(
 	rollbacks []candorv1alpha1.WorkloadRollback, running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate,
 ) *candorv1alpha1.WorkloadRollback {
@@ -83,8 +87,9 @@ func FindRollback(
 // IsRolledBack reports whether a workload has gone back from c. c can be nil.
 func IsRolledBack(c *candorv1alpha1.Candidate) bool { return c != nil && c.Rollback != nil }
 
-// FindLatestRollback returns a rollback that makes any further update need a review, or nil. A rollback from a higher version always counts.
-// Without versions, the image that was left can also be older than the running one, so it counts only while it is a candidate.
+// FindLatestRollback returns a rollback that makes any further update need a review, or nil. Other versions still get pull requests,
+// with a warning. The latest rollback from a higher version of u's image comes first. Any other counts only while it matches a
+// candidate, because an image without a version can also be older than the running one.
 func FindLatestRollback(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.WorkloadRollback {
 	for _, r := range u.Spec.Rollbacks {
 		if isNewerTag(r.From.Tag, u.Spec.Image.Tag) {

@@ -22,7 +22,7 @@ func ProviderOf(u *candorv1alpha1.ImageUpdate) string {
 	return cmp.Or(u.Spec.Provider, defaultProvider)
 }
 
-// storeProvider returns the value for spec.provider.
+// storeProvider returns the value for spec.provider, which is empty for Trivy. It stores nothing.
 func storeProvider(name string) string {
 	if name == defaultProvider {
 		return ""
@@ -30,8 +30,9 @@ func storeProvider(name string) string {
 	return name
 }
 
-// chooseProvider returns the provider that scans the candidates of a policy, and whether the policy has reports from it. A scanner without
-// reports may not be installed, so it is chosen only if no other has any.
+// chooseProvider returns the provider that scans the candidates of a policy, and whether the policy has reports from it. selected is
+// the policy's spec.providers, whose order is irrelevant: Trivy precedes RHACS. A scanner without reports may not be installed, so it
+// is chosen only if no other has any. The name is empty if no selected provider can scan.
 func chooseProvider(selected []string, status *candorv1alpha1.SignalPolicyStatus) (name string, hasReports bool) {
 	reporting := slices.DeleteFunc(slices.Clone(selected), func(name string) bool {
 		state := policy.StateOfReports(status, name)
@@ -58,7 +59,8 @@ func rankScanners(all []Settings) []string {
 	return append(reporting, others...)
 }
 
-// yieldsTo reports whether s is for a scanner without reports, and other for another one that has some. Either can be nil.
+// yieldsTo reports whether s is for a scanner without reports, and other for another one that has some. It is false if either is nil.
+// SettingsFor uses it to let a ClusterSignalPolicy override a SignalPolicy.
 func (s *Settings) yieldsTo(other *Settings) bool {
 	if s == nil || other == nil {
 		return false
@@ -71,7 +73,8 @@ func ScannerOf(u *candorv1alpha1.ImageUpdate) findings.Scanner {
 	return provider.ScannerOf(ProviderOf(u))
 }
 
-// DescribeFilters returns a sentence in Markdown about the scanner's filters, or an empty string if it has none.
+// DescribeFilters returns a sentence in Markdown for a pull request's description, which warns that the scanner's filters also hide
+// added vulnerabilities. It is empty for a scanner that has no filters.
 func DescribeFilters(u *candorv1alpha1.ImageUpdate) string {
 	filters := ScannerOf(u).Filters
 	if len(filters) == 0 {

@@ -9,6 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// isWithin treats an empty scope as Patch.
 func (t UpdateType) isWithin(scope candorv1alpha1.UpdateScope) bool {
 	if t == UpdateMinor {
 		return scope == candorv1alpha1.UpdateScopeMinor
@@ -17,12 +18,14 @@ func (t UpdateType) isWithin(scope candorv1alpha1.UpdateScope) bool {
 }
 
 // isWithin reports whether a scope allows c. No scope allows a major update, or a chart version that skips a required minor version.
+// For a chart, only its own version counts, so even a patch of a chart can include a major update of an image.
 func isWithin(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, scope candorv1alpha1.UpdateScope) bool {
 	skipsRequiredVersion := c.Chart != nil && c.Chart.Step == candorv1alpha1.ChartStepSkipsMinor
 	return !skipsRequiredVersion && distanceOf(u, c.Version()).isWithin(scope)
 }
 
-// ApplyScope sets beyondScope in u's candidates. A narrower scope must take effect even while the search fails.
+// ApplyScope sets beyondScope in u's candidates. It is separate from the search, because a narrower scope must take effect even while
+// the search fails.
 func ApplyScope(u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope) {
 	for i := range u.Status.Candidates {
 		c := &u.Status.Candidates[i]
@@ -30,13 +33,14 @@ func ApplyScope(u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope)
 	}
 }
 
-// WithProposable returns a shallow copy of u that has only the candidates that Candor itself may propose. Programs act on a proposal, so
-// neither an exploit nor another tool's pull request may widen the policy's scope.
+// WithProposable returns u without the builds and the candidates beyond the scope, whatever the verdicts. The result is u itself or a
+// shallow copy. Programs act on a proposal, so neither an exploit nor another tool's pull request may widen the policy's scope.
 func WithProposable(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	return without(u, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly || c.BeyondScope })
 }
 
-// WithMergeable is like WithProposable, but also keeps the versions that a pull request sets. All other candidates serve only the advice.
+// WithMergeable is like WithProposable, but also keeps the pinned version and the other versions, even beyond the scope. The omitted
+// candidates serve only the advice.
 func WithMergeable(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	return without(u, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly || isOnlyNamed(&u.Status, &c) })
 }

@@ -10,7 +10,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// A series is a minor version with its patches. Its last release stands for it, and shows by its build date whether it is still maintained.
+// A series is a minor version with its patches. Its last release stands for it, and shows by its build date whether it is still
+// maintained. The advice skips a series beyond the scope that has ended. Within the scope, such a series only loses the extra scan of
+// mayBeSmallerStep, and can still be the offer.
 
 const (
 	// maxSeriesLag is how much older than the latest build the last release of a maintained series can be. Most publishers build monthly.
@@ -21,8 +23,8 @@ const (
 	maxEndedTags = 10
 )
 
-// hasEnded reports whether the tag c was built well before the latest known build of its repository, and a later release exists.
-// A scan that has shown a gain outweighs the dates.
+// hasEnded reports whether the tag c was built well before the latest known build of its repository, and a later release exists. A scan
+// that has shown a gain outweighs the dates. It is false for a chart, and while c's build date is unknown.
 func hasEnded(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candidate) bool {
 	dates := datesOf(c)
 	if c.Chart != nil || dates.CandidateTime.IsZero() || c.Verdict.IsGain() {
@@ -77,8 +79,8 @@ func findNewest(c *candorv1alpha1.Candidate, candidates []candorv1alpha1.Candida
 	return newest
 }
 
-// DropEndedSeries moves the releases beyond the scope whose series has ended from the candidates to endedTags, and reports whether there
-// were any. LaterTags then returns the next series.
+// DropEndedSeries moves the releases beyond the scope whose series has ended from the candidates to endedTags, and reports whether
+// there were any. LaterTags then returns the next series. A release that a pull request sets stays.
 func DropEndedSeries(status *candorv1alpha1.ImageUpdateStatus) bool {
 	var kept []candorv1alpha1.Candidate
 	var ended []string
@@ -123,9 +125,9 @@ func listNearSeries(last []newerTag) []newerTag {
 	return near[:min(len(near), maxNearSeries)]
 }
 
-// mayBeSmallerStep reports whether c is the last release of the series just before that of the best judged candidate. c is then worth a
-// scan, because it may do as much, and that series is often the stable one. No scan is needed if the best candidate is already the offer,
-// because an offer stays once users have been notified of it.
+// mayBeSmallerStep reports whether c is a minor update, and the last listed release of the series just before that of the best judged
+// candidate. c is then worth a scan, because it may do as much, and that series is often the stable one. It is false for a chart, if
+// c's series has ended, or if the best candidate is already the offer, which stays once users have been notified of it.
 func mayBeSmallerStep(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, judged []candorv1alpha1.Candidate) bool {
 	status := u.Status
 	status.Candidates = judged

@@ -21,11 +21,12 @@ type Settings struct {
 	Policy, ClusterPolicy string
 	// UID is the UID of the policy.
 	UID types.UID
-	// Namespace holds the policy's Secrets and scan Jobs. It is empty if the manager has no cluster resource namespace.
+	// Namespace holds the policy's Secrets and scan Jobs. For a ClusterSignalPolicy, it is the manager's cluster resource namespace,
+	// which can be empty.
 	Namespace string
 	// Provider reports the images and scans the candidates. It is empty if the policy selects no provider that can.
 	Provider string
-	// Mode is Suggest or PullRequest.
+	// Mode is Suggest or PullRequest in a result of SettingsFor.
 	Mode  candorv1alpha1.FixMode
 	Scope candorv1alpha1.UpdateScope
 	// RegistrySecret is the name of the Secret for registries. It can be empty.
@@ -58,12 +59,13 @@ func (s *Settings) Describe() string {
 	return "SignalPolicy " + s.Policy
 }
 
-// SettingsFor returns the settings for a namespace, or nil if fixes are disabled there. If any SignalPolicy in the namespace sets
-// spec.fixes, no ClusterSignalPolicy applies. The exception is a SignalPolicy whose scanner has no reports, and so could propose nothing,
-// beside a ClusterSignalPolicy whose scanner has some.
+// SettingsFor returns the settings of the one policy that applies to a namespace, or nil if fixes are disabled there. If any
+// SignalPolicy in the namespace sets spec.fixes, no ClusterSignalPolicy applies, even if that SignalPolicy disables fixes or selects no
+// scanner. The exception is an enabled SignalPolicy whose scanner has no reports, and so could propose nothing. It yields to the
+// preferred ClusterSignalPolicy if that one uses another scanner and has reports from it.
 //
-// Among several policies, a scanner with reports takes precedence, then the order of provider.Scanners, then PullRequest over Suggest, and
-// then the first name.
+// Among several policies of one kind, a scanner with reports takes precedence, then the order of provider.Scanners (Trivy before
+// RHACS), then PullRequest over Suggest, and then the first name.
 func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Settings {
 	var own []Settings
 	for i := range policies.Namespaced {

@@ -15,11 +15,13 @@ const maxSource = 256
 // plainAddress matches an address without credentials, a query, or a character that could end a link in Markdown or HTML.
 var plainAddress = regexp.MustCompile(`^https://[A-Za-z\d][A-Za-z\d.-]*(:\d{1,5})?(/[\w~-][\w.~-]*)*$`)
 
-// ParseSource returns the value for a candidate's source, or an empty string if the publisher states no plain HTTPS address. On GitHub and
-// GitLab, the result is the repository itself, because a link to an issue would show the pull request to that issue's readers.
+// ParseSource returns the value for a candidate's source, or an empty string if the publisher states no plain HTTPS address. stated
+// comes from the metadata of an image or a chart, and Candor does not verify it. The description of a pull request links to the result.
+//
+// A link to an issue would show the pull request to that issue's readers. An address on github.com is therefore cut to the repository,
+// and an address on any host is cut at GitLab's "/-/". Other paths stay.
 func ParseSource(stated string) string {
 	address, _, _ := strings.Cut(strings.TrimSpace(stated), "#") // the official images on Docker Hub add a commit
-	// On GitLab, "/-/" starts a page within the repository.
 	address, _, _ = strings.Cut(address, "/-/")
 	address = strings.TrimSuffix(strings.TrimRight(address, "/"), ".git")
 	if len(address) > maxSource || !plainAddress.MatchString(address) {
@@ -32,7 +34,7 @@ func ParseSource(stated string) string {
 	return address
 }
 
-// ReleasesOf returns the page with the release notes for a result of ParseSource, or an empty string if it is unknown.
+// ReleasesOf returns the releases page for a result of ParseSource on github.com or gitlab.com, and otherwise an empty string.
 func ReleasesOf(source string) string {
 	switch host, segments := splitSource(source); {
 	case len(segments) < 2:

@@ -56,9 +56,13 @@ func (v version) series(repository string) []int {
 	return v.numbers[:v.countFixedParts(repository, candorv1alpha1.UpdateScopePatch)]
 }
 
-// NewerTags returns the releases that are newer than image's tag, have the same variant, and are within the scope. The newest patch of the
-// running minor version comes first, then that of the next one, and then the other tags from newest to oldest. An earlier candidate wins a
-// tie, so Candor takes the smallest step that does as much. The patches of the newest series do not displace the series before it.
+// NewerTags returns all releases that are newer than image's tag, have the same variant, and are within the scope. Pre-releases are
+// omitted. The newest patch of the running minor version comes first, then that of the next one, and then the other tags from newest to
+// oldest. The last release of the second newest minor version moves up into the first MaxTags, so that patches cannot displace it.
+//
+// The search reorders the result with KeepEarlierChoice and PreferPatches, moves the pinned tag to the front, and keeps MaxTags
+// candidates. Their order guides PlanScan and breaks ties, except that ChooseFor prefers the nearest of equally good minor versions.
+// Package chartupdate selects the versions of a chart.
 func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
 	within := slices.DeleteFunc(listNewer(image, tags), func(tag newerTag) bool { return !tag.kind.isWithin(scope) })
 
@@ -119,10 +123,11 @@ func KeepEarlierChoice(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 	return slices.Concat(tags[:next], []string{tags[offered], tags[next]}, tags[offered+1:])
 }
 
-// LaterTags returns the nearest release beyond the scope, the newest one that the scope Minor would allow, and the newest of all. Each is
-// the last one of its series, and none is in status.endedTags.
+// LaterTags returns releases beyond the scope, for the advice: the nearest one, the newest one of the running major version, and the
+// newest of all. Each is the last one of its series, and none is in status.endedTags. In another major version, the last series counts
+// as the nearest (see listNearSeries), so 4.17.1 leads to 5.2.0 rather than 5.0.6.
 //
-// If the newest has turned out to be an old build, it stays in the result, so that the status remembers its date, but the next one joins it.
+// If the newest is far older, it stays in the result, so that the status keeps its date, but the next one joins it.
 func LaterTags(u *candorv1alpha1.ImageUpdate, tags []string, scope candorv1alpha1.UpdateScope) []string {
 	beyond := slices.DeleteFunc(listNewer(u.Spec.Image, tags), func(tag newerTag) bool { return tag.kind.isWithin(scope) })
 	last := listLastReleases(beyond)

@@ -17,7 +17,8 @@ import (
 )
 
 const (
-	// MaxCandidates is the maximum number of candidates that are scanned for an image if one of them is an update.
+	// MaxCandidates is the number of candidates after which PlanScan treats Candor's own as spare, except for the newest release. It is
+	// no limit on scans. A search among chart versions keeps this many within the scope, plus those that must stay.
 	MaxCandidates = 3
 	// MaxTags is the maximum number of candidates that a search among tags finds within the scope.
 	MaxTags = 6
@@ -76,6 +77,8 @@ type version struct {
 	isPreRelease         bool
 }
 
+// parseVersion returns false for a tag that has no order, such as "latest", "16" or a commit hash. Only tags with the same variant are
+// compared, so 1.27-alpine can follow 1.26-alpine, but 1.27, 1.27.1-alpine and v1.27-alpine cannot.
 func parseVersion(tag string) (version, bool) {
 	match := versionedTag.FindStringSubmatch(tag)
 	if match == nil {
@@ -194,8 +197,9 @@ func ExplainPartialList(running string, tags []string) string {
 	}
 }
 
-// NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, or an empty
-// string. Such a number can be the version of the base image, but also that of a runtime, so the tag is not a candidate.
+// NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, such as
+// 1.2.3-alpine3.20 for 1.2.3-alpine3.19, or an empty string. Such a number can be the version of the base image, but also that of a
+// runtime, so the tag is not a candidate, and only the advice names it.
 func NewerVariant(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) string {
 	base, _ := parseVersion(image.Tag)
 	family, components := base.splitVariant()

@@ -12,8 +12,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// Unavailable returns c with the verdict for an image that the registry has refused or lacks. The HTTP status says nothing about the
-// image, so the verdict lasts only until the next search.
+// Unavailable returns c with the verdict Unknown, for an image that the registry has refused or lacks. c is then neither scanned nor
+// chosen, even if it is pinned. The HTTP status is no evidence about the image, so the verdict lasts only until the next search, which
+// calls RetryIfUnavailable.
 func Unavailable(c candorv1alpha1.Candidate, image candorv1alpha1.Artifact, status int) candorv1alpha1.Candidate {
 	verb := "refuses"
 	if status == http.StatusNotFound {
@@ -48,8 +49,8 @@ func WithoutInspection(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	return c
 }
 
-// DescribeUnavailable returns a sentence about the first unavailable candidate if that may remove more than the offer, and otherwise an
-// empty string.
+// DescribeUnavailable returns the message of the first unavailable candidate, which may remove more than the offer. The result is empty
+// if there is no offer, or if the offer removes all vulnerabilities that have a fix.
 func DescribeUnavailable(status *candorv1alpha1.ImageUpdateStatus) string {
 	i := slices.IndexFunc(status.Candidates, IsUnavailable)
 	if offer := status.Offer(); i < 0 || offer == nil || offer.RemovesAllFixable {

@@ -13,10 +13,14 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// The shortest report can belong to the image that the scanner cannot read, so a search for the best one must not take silence for proof.
-// There is no such rule for libraries, because an honest rebuild often removes all entries of a language.
+// The shortest report can belong to the image that the scanner cannot read, so a search for the best one must not take silence for
+// proof. There is no such rule for libraries, because an honest rebuild often removes all entries of a language.
+//
+// Unconfirmed removals still count in c.Removed and for c.Verdict, so c can be the offer and get a pull request, with a warning. Choose
+// ranks candidates without them, and only chat sinks are notified of such an offer.
 
 // losesSystemData reports whether the scanner is known to have no data for the new image's system, although it checks the running one.
+// The verdict is then Unknown, instead of a gain with unconfirmed removals.
 func (c Comparison) losesSystemData() bool {
 	return c.Report.IsOSUnsupported && !c.Baseline.Report.IsOSUnsupported
 }
@@ -51,7 +55,8 @@ func withoutIDs(entries, omitted []findings.Entry) []findings.Entry {
 	return slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return ids.Has(e.ID) })
 }
 
-// confirmedRemovals returns c's removals without the unconfirmed ones. Candidates are compared by these counts.
+// confirmedRemovals returns the counts of c's removals without the unconfirmed ones, by which candidates are compared. BySeverity has
+// only Critical, High and Medium.
 func confirmedRemovals(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
 	removed := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
 	unconfirmed := ptr.Deref(c.Unconfirmed, candorv1alpha1.VulnerabilitySet{})

@@ -18,7 +18,7 @@ import (
 // UpdateType is the largest part of a version that an update changes.
 type UpdateType string
 
-// Types of update. A new year in a calendar version is a major update.
+// Types of update. A new year in a calendar version is a major update, and 0.16 to 0.17 is a minor one.
 const (
 	UpdateDigest UpdateType = "Digest"
 	UpdatePatch  UpdateType = "Patch"
@@ -30,6 +30,7 @@ const (
 var majorOnlyTag = regexp.MustCompile(`^v?(\d{1,2})(?:-[a-z].*)?$`)
 
 // TypeOf returns the type of the update to c. A chart's number can understate what happens to the application, so its images count too.
+// The largest change wins. The result is only displayed: the scope is checked with distanceOf, which ignores a chart's images.
 func TypeOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) UpdateType {
 	var types []UpdateType
 	switch {
@@ -124,7 +125,8 @@ func compareSeries(from, to []int) UpdateType {
 	}
 }
 
-// seriesOfImage returns nil for a tag that is no version.
+// seriesOfImage returns the major and the minor version, or nil for a tag that is no version. It returns only the major version for a
+// tag such as 7-alpine, and for an image such as postgres:16.4, whose second number counts patches.
 func seriesOfImage(image candorv1alpha1.Artifact) []int {
 	if v, isVersioned := parseVersion(image.Tag); isVersioned {
 		return v.series(image.Repository)

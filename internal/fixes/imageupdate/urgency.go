@@ -15,7 +15,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
-// UrgencyOf returns the urgency of u's proposal, or of its scan if it has no proposal.
+// UrgencyOf returns the urgency of the vulnerabilities that u's offer removes, or ScanUrgency if there is no offer. It orders updates
+// in the queue for pull requests and in lists, and affects no verdict. Package urgency defines the order.
 func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 	p := u.Status.Offer()
 	if p == nil {
@@ -27,19 +28,20 @@ func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 			proposed.Add(urgency.Entry{IsExploited: v.Exploited, IsFixable: true, Rank: findings.RankOf(v.Severity)})
 		}
 	}
-	// Deadlines pass and scores rise without another scan, so the proposal's stored urgency can be too low. If the proposal still removes
-	// all that has a fix, the image's current urgency applies instead. Compare is negative if scan is more urgent.
+	// Deadlines pass and scores rise without another scan, so the offer's stored urgency can be too low. If the offer still removes all
+	// that has a fix, the image's current urgency applies where it is higher. Compare is negative if scan is more urgent.
 	if scan := ScanUrgency(u); p.RemovesAllFixable && !IsBeingScanned(u) && hasSameFixes(u) && scan.Compare(proposed) < 0 {
 		return scan
 	}
 	return proposed
 }
 
-// ScanUrgency returns the urgency of the vulnerabilities in u's image that have a fix.
+// ScanUrgency returns spec.urgency, which covers the selected, unsuppressed vulnerabilities in u's image that have a fix.
 func ScanUrgency(u *candorv1alpha1.ImageUpdate) urgency.Group { return groupOf(u, u.Spec.Urgency) }
 
-// storeUrgency returns the urgency of entries that an update removes, or that have a fix, so all of them count as fixable. Each ID counts
-// once, with its most urgent entry.
+// storeUrgency converts entries to the API's Urgency, and stores nothing. An update removes them, or they have a fix, so all count as
+// fixable. Each ID counts once, with its most urgent entry. Count includes only the IDs that are as urgent as the worst one, apart from
+// EPSS. ExploitsHash and ExploitedDate cover all exploits.
 func storeUrgency(entries []findings.Entry, overdue sets.Set[string]) candorv1alpha1.Urgency {
 	byID := map[string]urgency.Entry{}
 	for _, entry := range entries {
@@ -87,7 +89,8 @@ func OverdueKeys(f *candorv1alpha1.Finding, now time.Time) sets.Set[string] {
 	return keys
 }
 
-// Assess returns the values for spec.urgency and spec.fixableHash. The baseline must have a report.
+// Assess returns the values for spec.urgency and spec.fixableHash. The hash covers the selected entries that have a fix or an exploit,
+// including suppressed ones. The baseline must have a report.
 func (b Baseline) Assess() (candorv1alpha1.Urgency, string) {
 	var fixable []findings.Entry
 	contents := sets.New[string]()

@@ -20,13 +20,14 @@ import (
 // maxListed is the maximum length of a VulnerabilitySet's top field.
 const maxListed = 20
 
-// minGain is the number of vulnerabilities that a trade-off must remove for each one that it adds, at the highest severity that changes.
+// minGain is the number of vulnerabilities that a clear gain must remove for each one that it adds, at the highest severity that
+// changes. It applies only to a candidate with a serious addition, and only if no exploit is added or removed.
 const minGain = 3
 
 // maxMessage is the maximum length of a candidate's message.
 const maxMessage = 512
 
-// HasFailedScan reports whether c's verdict is Unknown because a report is missing, which another scan may change.
+// HasFailedScan reports whether c's verdict is Unknown because a report is missing or partial, which another scan may change.
 func HasFailedScan(c candorv1alpha1.Candidate) bool {
 	return c.Reason == candorv1alpha1.UnknownScanFailed || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 }
@@ -56,8 +57,15 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 	return Judge(c, []Comparison{{b, report}})
 }
 
-// Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. One image must lose a vulnerability. If any
-// image adds a serious one, or if all together add too many, the sum over all images decides between a trade-off and a rejection.
+// Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. The first rule that applies decides:
+//   - Unknown, if the reports for an image cannot be compared.
+//   - Rejected, if no image loses a wanted vulnerability.
+//   - With a serious addition, TradeOff if the sum over all images is a clear gain, and otherwise Rejected.
+//   - TradeOff, if the HIGH and CRITICAL additions outnumber such removals, including unselected ones.
+//   - Better otherwise, even with additions.
+//
+// An addition is serious if it is exploited, or at least as severe as the worst removal from the same image (LOW if there is none).
+// Unconfirmed removals of wanted vulnerabilities count for the verdict.
 func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
 
@@ -208,7 +216,7 @@ type difference struct {
 	removed, remaining, added, accepted []findings.Entry
 	// unselected holds the removed entries that the policy does not select. Additions count whether or not it selects them.
 	unselected []findings.Entry
-	// serious is the most urgent added entry that is exploited or as severe as the worst removed one, or nil.
+	// serious is the most urgent added entry that is exploited or at least as severe as the worst one removed from its image, or nil.
 	serious *findings.Entry
 }
 
@@ -267,7 +275,8 @@ func (b Baseline) compare(report *findings.Report) difference {
 	return d
 }
 
-// isRatedHigher compares only the scanner's own severities. Without one, the rank can come from another vendor's score in each scan.
+// isRatedHigher reports whether the new image has a known ID with a higher severity, which counts as an addition. It compares only the
+// scanner's own severities. Without one, the rank can come from another vendor's score in each scan.
 func isRatedHigher(e, other findings.Entry) bool {
 	isRated := func(e findings.Entry) bool { return !e.IsScored && e.Rank != findings.Unknown }
 	return isRated(e) && isRated(other) && e.Rank > other.Rank
