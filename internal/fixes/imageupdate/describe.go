@@ -15,8 +15,11 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// Describe returns a sentence about u's proposal, such as "nginx 1.27.1 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds
-// none." The proposal or the trade-off must be set.
+// These texts only describe verdicts that are already set. Describe supplies the message of the Ready condition. describeGain,
+// describeNoGain, describeRejection and describeMissingPlatforms supply the message that is stored in a candidate.
+
+// Describe returns a sentence about u's offer, such as "nginx 1.27.1 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds
+// none." Warnings can follow it. The offer must be set.
 func Describe(u *candorv1alpha1.ImageUpdate) string { return DescribeCandidate(u, u.Status.Offer()) }
 
 // earlyNote is the sentence that marks a candidate for which IsProposedEarly is true.
@@ -86,8 +89,11 @@ func DescribeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Cand
 	return text
 }
 
-// DescribeEffect returns a phrase such as "removes 31 vulnerabilities, 2 of them exploited, and adds none". If c adds a serious
-// vulnerability, the phrase has the severities of both sides, and names the most urgent addition.
+// DescribeEffect returns a phrase such as "removes 31 vulnerabilities, 2 of them exploited, and adds none". If c is a trade-off or
+// is rejected, and adds any vulnerability, the phrase has the severities of both sides, and names the most urgent addition.
+//
+// The numbers cover all compared images of a release, and count each ID once. A removal counts only if the policy selects it and it is
+// not suppressed. An addition counts whether or not the policy selects it.
 func DescribeEffect(c *candorv1alpha1.Candidate) string {
 	var none candorv1alpha1.VulnerabilitySet
 	removed, added := ptr.Deref(c.Removed, none), ptr.Deref(c.Added, none)
@@ -163,7 +169,7 @@ func DescribeTarget(c *candorv1alpha1.Candidate) string {
 	return "image " + c.Tag
 }
 
-// DescribeImage returns a reference for messages, with the tag if there is one.
+// DescribeImage returns a reference for messages, with the tag if there is one, and otherwise with the digest.
 func DescribeImage(image candorv1alpha1.Artifact) string {
 	switch {
 	case image.Repository == "":

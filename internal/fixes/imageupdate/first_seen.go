@@ -15,7 +15,8 @@ import (
 )
 
 // A publisher can falsify a build date, so the minimum age counts from when Candor first saw a digest. That time is known only for a digest
-// that appears between two searches. For one that exists at the first search, firstSeenTime stays unset, and the build date applies.
+// that appears between two searches. For one that exists at the first search, firstSeenTime stays unset, and the build date applies,
+// unless another ImageUpdate has seen it appear. This file only records the time. Settings.ApplyMinimumAge computes the wait.
 
 // Sighting is a search that has succeeded.
 type Sighting struct {
@@ -34,7 +35,8 @@ func (s Sighting) HasNews(u *candorv1alpha1.ImageUpdate) bool {
 	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return findSameBuild(s.Earlier, &c) == nil })
 }
 
-// Record sets the firstSeenTime of u's candidates, and status.searchedScope.
+// Record sets the firstSeenTime of u's candidates, and status.searchedScope, which is the widest scope so far. A known candidate keeps
+// its time, even an unset one. A tag that was pushed again has a new digest, so it is a new candidate, and its wait starts again.
 func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 	scope := string(cmp.Or(s.Scope, candorv1alpha1.UpdateScopePatch))
 
@@ -61,7 +63,7 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 const firstCheckTime = 15 * time.Minute
 
 // wasProposedFromStart reports whether another pull request already set c's version when u began. That version becomes a candidate only
-// with the second search, but it has not appeared since the first.
+// with the second search, but it has not appeared since the first. Candor assumes so if the search is within u's firstCheckTime.
 func (s Sighting) wasProposedFromStart(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
 	wasCandidate := slices.ContainsFunc(s.Earlier, func(earlier candorv1alpha1.Candidate) bool { return earlier.Version() == c.Version() })
 	isEarly := s.Time.Sub(u.CreationTimestamp.Time) < firstCheckTime

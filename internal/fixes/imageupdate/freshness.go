@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	// ProofLifetime is how long a scan supports a new pull request. An older scan is repeated before a pull request opens or becomes ready.
+	// ProofLifetime is how long a scan supports a new pull request. An older scan is repeated before a pull request opens, and
+	// for an open one that could be ready to merge. That one can stay ready until judgment.ScanLifetime, which is twice as long.
 	ProofLifetime = 24 * time.Hour
 	// RenewalAge is the age at which Candor repeats the scan of any other offer, and from which outputs give the date of the scan.
 	RenewalAge = 7 * 24 * time.Hour
@@ -21,8 +22,10 @@ const (
 )
 
 // Scans cost pulls, so verdicts are kept until the running image's vulnerabilities change, or until they are too old for their purpose.
+// This file has the conditions, and PlanScan applies most of them. It does not repeat the scan of a newer build.
 
-// ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
+// ScanHash changes with the vulnerabilities of the release's running images, the scanner and the retry annotation. That outdates u's
+// verdicts, unless canDeferScan is true. A new candidate that replaces the same images does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 	otherImages := companionsHash(u)
 	if chart := ReleaseOf(u); chart != nil {
@@ -60,7 +63,8 @@ func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Scan != nil && u.Status.Scan.FixableHash == FixableHash(u)
 }
 
-// canDeferScan reports whether the verdicts can stay although the entries have changed. No pull request may depend on them.
+// canDeferScan reports whether the verdicts can stay although the entries have changed. It is false while a pull request is open
+// or waits for a recheck. PlanScan defers only if no candidate needs a scan anyway.
 func canDeferScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	if u.Status.PullRequest.IsOpen() || IsRecheckRequested(u) {
 		return false
@@ -102,7 +106,8 @@ func ExpireVerdict(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, n
 	}
 }
 
-// FindRenewal returns the index of the candidate for u's offer if its scan is old enough to be repeated, and otherwise -1.
+// FindRenewal returns the index of the candidate for u's offer if its scan is old enough to be repeated, and otherwise -1. The
+// controller postpones the renewal while any other scan waits, or while the registry has too few pulls left.
 func FindRenewal(u *candorv1alpha1.ImageUpdate, now time.Time) int {
 	offer := u.Status.Offer()
 	switch {

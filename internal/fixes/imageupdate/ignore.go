@@ -12,7 +12,11 @@ import (
 	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
-// IgnoresImage reports whether fixes.rules.ignore lists an image. As in a Suppression, the list can omit the registry.
+// An ignored image keeps its Findings and its ImageUpdate, but gets no candidate scan and no offer, even for an exploit. The Ready
+// condition has the reason ImageIgnored. The controller calls IgnoresImage before the search, and IgnoredInRelease after it.
+
+// IgnoresImage reports whether fixes.rules.ignore lists an image. As in a Suppression, the list can omit the registry. The tag plays
+// no part in the match.
 func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 	if s.Rules == nil {
 		return false
@@ -26,7 +30,9 @@ func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 	return slices.ContainsFunc(names, s.ignores)
 }
 
-// IgnoredInRelease returns the chart or image that fixes.rules.ignore lists and that u's candidates would change, or an empty string.
+// IgnoredInRelease returns a phrase for the chart or image that fixes.rules.ignore lists and that u's candidates would change, or an
+// empty string. One match makes all of u ignored, and not only that candidate. A chart version beyond the next minor version is
+// an exception: unless another pull request sets it, the search rejects only that version, which then lists no images.
 func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 	if chart := ReleaseOf(u); chart != nil && s.ignores(chart.Name) {
 		return "the chart " + chart.Name
@@ -58,6 +64,7 @@ func (s *Settings) ignores(name string) bool {
 }
 
 // MatchesPath reports whether a path's segments match a pattern, in which a final ** stands for one or more segments. It ignores case.
+// A * matches only within one segment. Package pullrequest also uses it for Git repositories, so it drops a pattern's final ".git".
 func MatchesPath(entryPath string, segments []string) bool {
 	pattern := strings.Split(strings.TrimSuffix(strings.Trim(strings.ToLower(entryPath), "/"), ".git"), "/")
 	if last := len(pattern) - 1; pattern[last] == "**" && len(segments) > last {

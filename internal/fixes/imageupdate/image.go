@@ -52,7 +52,8 @@ func Reference(image candorv1alpha1.Artifact) string {
 	return repository + "@" + image.Digest
 }
 
-// groupByImage returns the Findings that need an ImageUpdate, sorted by name and keyed by the Name of their image.
+// groupByImage returns the Findings that need an ImageUpdate, sorted by name and keyed by the Name of their image. Only the
+// Findings from the scanner in settings count. Inventory.Specs then divides each group by origin.
 func groupByImage(settings *Settings, findings []*candorv1alpha1.Finding) map[string][]*candorv1alpha1.Finding {
 	byImage := map[string][]*candorv1alpha1.Finding{}
 	for _, f := range findings {
@@ -67,14 +68,17 @@ func groupByImage(settings *Settings, findings []*candorv1alpha1.Finding) map[st
 	return byImage
 }
 
-// newSpec returns the spec for Findings about one image. The spec can list only maxContainers, so it ignores the Findings after those.
+// newSpec returns the spec for Findings about one image. The containers, the tag and the hashes come from the first maxContainers
+// Findings. The rollbacks come from all of them.
 func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1.ImageUpdateSpec {
 	spec := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}
+	// storeProvider only converts the name. It returns an empty string for Trivy, so that stored hashes stay valid.
 	spec.Provider = storeProvider(settings.Provider)
 	contents, priorities := sets.New[string](), sets.New[string]() // sets, so that another container with the same facts changes no hash
 	for i, f := range group[:min(len(group), maxContainers)] {
 		source, evidence := f.Spec.Source, f.Spec.Evidence
 		// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
+		// TagOf repairs a tag such as "nginx:1.27", which an earlier version can have stored.
 		if tag := trivy.TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
 			spec.Image = evidence.Artifact
 			spec.Image.Tag = tag

@@ -22,14 +22,16 @@ const maxNeeds = 1536
 // systemEcosystems identifies the packages of the operating system if a report does not mark them as findings.PartOS.
 var systemEcosystems = []string{findings.EcosystemAPK.String(), findings.EcosystemDeb.String(), findings.EcosystemRPM.String()}
 
-// Needs is what a new build of an image must change. It follows from the scanner's report alone.
+// Needs is what a new build of an image must change. It follows from the scanner's report about the running image, so no scan
+// has confirmed it. AdviseWithoutOffer puts it into the advice for an image that has no offer.
 type Needs struct {
 	// Entries holds the selected, unsuppressed vulnerabilities.
 	Entries     []findings.Entry
 	EndOfLifeOS string
 }
 
-// String returns the value for status.advice.needs.
+// String returns the value for status.advice.needs. It names at most maxNamed packages, the most urgent first, and counts the rest.
+// It omits vulnerabilities without a fix, so it is empty if nothing has a fix and the operating system is still supported.
 func (n Needs) String() string {
 	upgrades := nameUpgrades(n.listUpgrades())
 	switch {

@@ -29,7 +29,9 @@ func OriginKey(o *candorv1alpha1.Origin) string {
 	return o.Kind + " " + o.Namespace + "/" + o.Name
 }
 
-// Specs returns the specs of the ImageUpdates, keyed by name. They lack the values from Baseline.Assess.
+// Specs returns the specs of the ImageUpdates, keyed by name. They lack the values from Baseline.Assess. Only open, unsuppressed
+// Findings from the scanner in Settings count, including stale ones whose image may still run. If an existing ImageUpdate is not in
+// the result, the inventory controller removes its containers instead of deleting it, so that its pull request can be closed.
 func (in Inventory) Specs() map[string]candorv1alpha1.ImageUpdateSpec {
 	existing := map[string][]*candorv1alpha1.ImageUpdate{}
 	for i := range in.Existing {
@@ -113,6 +115,7 @@ func hasOtherOrigin(u, other *candorv1alpha1.ImageUpdate) bool {
 }
 
 // FindSibling returns the ImageUpdate for an image that u's candidates replace, or nil. updates holds those of u's namespace.
+// It prefers the one that is named for u's origin, and otherwise returns the image's first ImageUpdate, whatever its origin.
 func FindSibling(updates []candorv1alpha1.ImageUpdate, u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact) *candorv1alpha1.ImageUpdate {
 	first := Name(image)
 	for _, name := range []string{nameForOrigin(first, OriginKey(u.Status.Origin)), first} {

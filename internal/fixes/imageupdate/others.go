@@ -13,12 +13,14 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Renovate chooses versions by its own rules. The version that its pull request sets joins the candidates, and is scanned like any other.
+// Renovate chooses versions by its own rules. The version that its pull request sets joins the candidates, whatever the scope, and
+// PlanScan never skips it for a better one. Beyond the scope, it gets a verdict, but Candor does not propose it. The same holds for a
+// user's pull request. The pullrequest controller finds these pull requests, and stores them in status.pullRequest.others.
 
 // MaxOtherVersions is the maximum number of candidates that other pull requests add to those of the search.
 const MaxOtherVersions = 3
 
-// NoDigest is the digest of a candidate that has no image.
+// NoDigest replaces a candidate's digest if that is unknown, as for a tag that the registry lacks or refuses.
 const NoDigest = "none"
 
 // listOthers returns the pull requests from users and other tools.
@@ -149,6 +151,7 @@ func VerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPullReq
 }
 
 // HasVerdictOn reports whether c, the candidate for another pull request's version, has a verdict on the same images. c can be nil.
+// Skipped does not count, and Unknown counts only if the new image's operating system has reached its end of life.
 func HasVerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPullRequest, c *candorv1alpha1.Candidate) bool {
 	switch {
 	case c == nil:
@@ -180,8 +183,8 @@ func lacksCompanions(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 	return movesTag && len(c.Companions) != len(CouplingOf(u).Companions)
 }
 
-// WithLinkedOffer returns u, or a shallow copy whose offer is the version of the external pull request that is the fix. That version can
-// be outside the policy's scope, so only outputs for people may use the result.
+// WithLinkedOffer returns u, or a shallow copy whose offer is the version of the external pull request that is the fix, if that version
+// is a gain. It can be outside the policy's scope, so only outputs for people may use the result.
 func WithLinkedOffer(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	version, offer := PinnedTag(&u.Status), u.Status.Offer()
 	isOffered := offer != nil && offer.Version() == version

@@ -9,7 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// A scan names each of its images like a container, because Trivy Operator is asked for a scan with a Job that has the image.
+// A scan names each of its images like a container, because Candor requests a scan from Trivy Operator with a Job that has the image.
 
 // CurrentContainer is the name of the container for the running image.
 const CurrentContainer = "current"
@@ -18,7 +18,8 @@ const CurrentContainer = "current"
 type Pair struct{ Current, Candidate string }
 
 // Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan,
-// because an image lacks a platform of the nodes, or the registry does not serve it.
+// because an image lacks a required platform, the registry does not serve it, or a chart version lists no changed image. A candidate
+// with pairs is not always scanned: PlanScan decides that.
 func Pairs(c candorv1alpha1.Candidate) []Pair {
 	if c.MissingPlatforms != "" || IsUnpublished(&c) || IsUnavailable(c) || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
@@ -26,7 +27,7 @@ func Pairs(c candorv1alpha1.Candidate) []Pair {
 
 	pairs := []Pair{{CurrentContainer, ContainerFor(c)}}
 	changes := c.Companions
-	if c.Chart != nil { // a chart lists all of its images, including the running one
+	if c.Chart != nil { // a chart lists each image that it changes, so the running one needs no pair of its own
 		pairs = nil
 		changes = c.Chart.Images
 	}

@@ -24,9 +24,12 @@ type Plan struct {
 	Due []int
 }
 
-// PlanScan decides which candidates are worth a scan. The most promising one is scanned alone, because it usually makes the others
-// needless. Those after the first MaxCandidates are spare: they are scanned only if none of the first is a gain. others holds the other
-// ImageUpdates of the release, because a version that is pinned or declined for one of them is so for u too.
+// PlanScan decides which candidates are worth a scan. The controller calls it again after each scan. The most promising one is scanned
+// before the rest, because it usually makes them needless. Without a pull request, that is normally the newest patch of the running
+// minor version: see orderByPromise. Those after the first MaxCandidates are spare. They are skipped if one of the first is a gain
+// that has no unconfirmed removals, and reaches the minimum age no later.
+//
+// others holds the other ImageUpdates of the release, because a version that is pinned or declined for one of them is so for u too.
 func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate, now time.Time) Plan {
 	u = withSharedPullRequest(u, others)
 	switch {
@@ -84,7 +87,7 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		switch {
 		case len(plan.Due) == 0 && failed < 0 && mayBeSmallerStep(u, c, plan.pick(order[:place])):
 			// c is of the minor version before the best candidate so far. It is scanned even if that one removes everything, because the
-			// nearer version wins a tie.
+			// nearer version wins a tie. This does not apply to a chart, if the best one is already the offer, or if c's series has ended.
 			plan.Due = append(plan.Due, i)
 		case sufficient >= 0 && !slices.Contains(otherVersions, c.Version()):
 			// The version of another pull request is never skipped, because its readers need a verdict.
@@ -120,7 +123,8 @@ func (p *Plan) pick(indexes []int) []candorv1alpha1.Candidate {
 	return picked
 }
 
-// addLaterReleases plans the releases beyond the scope. They are scanned one by one after all others, until one removes the exploits.
+// addLaterReleases plans the releases beyond the scope. They are Skipped unless the image has an exploit with a fix. They are then
+// scanned one by one after all others, until any candidate removes the exploits.
 func (p *Plan) addLaterReleases(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) {
 	var worthScanning []int
 	maintained := 0 // the number of releases so far whose series has not ended
@@ -176,6 +180,9 @@ func removesExploits(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 // orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, then those of other pull requests,
 // and the declined ones last. Candor's own that do not fit in the first MaxCandidates are spare, except for the newest release, which is
 // the most likely to have a recent fix.
+//
+// Each group keeps the order of status.candidates. For tags, that is normally the order of NewerTags: the newest patch of the running
+// minor version, then that of the next minor version if the scope allows it, and then the others from newest to oldest.
 func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []int) {
 	var pinned, ofOthers, own, declined []int
 	for i := range status.Candidates {

@@ -16,7 +16,8 @@ import (
 
 var validPlatform = regexp.MustCompile(`^(linux|windows)/(386|amd64|arm|arm64|loong64|mips64le|ppc64le|riscv64|s390x)$`)
 
-// Platforms lists the platforms of the cluster's nodes in alphabetical order.
+// Platforms lists the required platforms in alphabetical order. They come from the flag --required-platforms, and not from the
+// cluster's Nodes. The flag defaults to linux/amd64, linux/arm64 and windows/amd64.
 type Platforms []string
 
 // ParsePlatforms parses a comma-separated list such as "linux/amd64,linux/arm64", and adds the platform of the manager's own node.
@@ -34,7 +35,8 @@ func ParsePlatforms(list, own string) (Platforms, error) {
 // ImagePlatforms has the platforms of a running image, and those of the image that replaces it.
 type ImagePlatforms struct{ Running, Offered sets.Set[string] }
 
-// Check returns c, which is rejected if one of its images loses a platform of the nodes. images corresponds to Changes.
+// Check returns c, which is rejected if a new image lacks a required platform that the image it replaces has. images corresponds to
+// Changes. The controller calls it before c's scan, and not during the search. A rejected candidate is not scanned.
 func (p Platforms) Check(c candorv1alpha1.Candidate, images []ImagePlatforms) candorv1alpha1.Candidate {
 	c.PlatformsHash = Hash(p...)
 	for i, image := range images {
@@ -52,7 +54,7 @@ func (p Platforms) Check(c candorv1alpha1.Candidate, images []ImagePlatforms) ca
 	return c
 }
 
-// IsChecked reports whether Check has seen c.
+// IsChecked reports whether Check has seen c with the same list of platforms.
 func (p Platforms) IsChecked(c candorv1alpha1.Candidate) bool { return c.PlatformsHash == Hash(p...) }
 
 // Expire removes the verdicts that were reached for other platforms. Earlier versions stored no hash and required all platforms, so only

@@ -12,8 +12,9 @@ import (
 // newExploitDays is the number of days after its addition to the KEV catalog on which an exploit is still new.
 const newExploitDays = 7
 
-// Priority is the class of an update in the queues for searches, scans and pull requests. A higher class comes first, and urgency decides
-// within a class.
+// Priority is the class of an update in the queues for searches, scans and pull requests. A higher class comes first. For scans and
+// pull requests, urgency decides within a class. A higher class also has higher default limits on pull requests: see limits.go.
+// Searches and scans use ScanPriority, which needs no offer. A pull request uses ProposalPriority.
 //
 // Old exploits affect many images, so a new one has a class of its own. Its age comes from the catalog, and not from Candor's first sight
 // of it, because all exploits would otherwise be new after an installation.
@@ -33,7 +34,7 @@ func ScanPriority(u *candorv1alpha1.ImageUpdate, now time.Time) Priority {
 	return priorityOf(u.Spec.Urgency, now)
 }
 
-// ProposalPriority returns the priority of the vulnerabilities that u's proposal removes. Without a proposal, it is PriorityRoutine.
+// ProposalPriority returns the priority of the vulnerabilities that u's offer removes. Without an offer, it is PriorityRoutine.
 func ProposalPriority(u *candorv1alpha1.ImageUpdate, now time.Time) Priority {
 	offer := u.Status.Offer()
 	switch {
@@ -52,8 +53,8 @@ func RemovesNewExploit(c *candorv1alpha1.Candidate, now time.Time) bool {
 	return c != nil && priorityOf(c.Urgency, now) == PriorityNewExploit
 }
 
-// AwaitsFixForNewExploit reports whether u's image has a new exploit, and no proposal that removes all of its fixable exploits. The
-// catalog often adds several IDs for one product.
+// AwaitsFixForNewExploit reports whether u's image has a new exploit with a fix, and no offer that removes all of its fixable
+// exploits. The catalog often adds several IDs for one product. While it is true, Candor searches hourly instead of every six hours.
 func AwaitsFixForNewExploit(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	if ScanPriority(u, now) != PriorityNewExploit {
 		return false

@@ -5,12 +5,13 @@ package imageupdate
 
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 
-// Progress says what an update needs in order to go on.
+// Progress is what an update needs in order to continue. Package nextstep derives the state that users see from it, and refines that
+// state for some reasons.
 type Progress int
 
 // Kinds of progress.
 const (
-	// Blocked means that Candor continues once a user has removed the cause.
+	// Blocked means that Candor continues once the cause is gone, which usually needs a user. It is the zero value.
 	Blocked Progress = iota
 	// Continues means that the update needs no user.
 	Continues
@@ -27,7 +28,8 @@ type ReasonClass struct {
 	HasPullRequest bool
 	// IsNormal is true if the reason's Event is not a warning.
 	IsNormal bool
-	// MayOpen is true if nothing is known to prevent a pull request for the next proposal.
+	// MayOpen is true if nothing but the policy's mode is known to prevent a pull request for the next proposal. The queue can then
+	// hold budget for the image during its scan.
 	MayOpen bool
 	// IsGitFailure is true if Candor could not use the Git server.
 	IsGitFailure bool
@@ -72,5 +74,5 @@ var pullRequestReasons = map[string]ReasonClass{
 }
 
 // ClassifyReason returns the meaning of a reason of the PullRequest condition. Any other reason, such as that of a chart that cannot be
-// downloaded, blocks the update.
+// downloaded, is Blocked, and its Event is a warning.
 func ClassifyReason(reason string) ReasonClass { return pullRequestReasons[reason] }

@@ -10,6 +10,7 @@ import (
 )
 
 // Changes returns the images that a candidate replaces. For a tag, the running image comes first, followed by its companions.
+// For a chart, they are the images that the version changes, which need not include the running one.
 func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []candorv1alpha1.ImageChange {
 	if c.Chart != nil {
 		return c.Chart.Images
@@ -43,7 +44,8 @@ func KeepVerdict(earlier candorv1alpha1.Candidate, chart *candorv1alpha1.ChartUp
 	return earlier
 }
 
-// ReleaseOf returns the chart of u's first candidate, or nil if u's candidates are tags.
+// ReleaseOf returns the chart of u's first candidate, or nil if u has no candidates or they are tags. It is therefore nil for a
+// release that consists of companions, which IsInRelease covers too.
 func ReleaseOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
 	if len(u.Status.Candidates) == 0 {
 		return nil
@@ -56,7 +58,8 @@ func IsInRelease(u *candorv1alpha1.ImageUpdate) bool {
 	return ReleaseOf(u) != nil || len(CouplingOf(u).Companions) > 0
 }
 
-// SharesRelease reports whether one edit updates two ImageUpdates of a namespace from the same version.
+// SharesRelease reports whether one edit updates two ImageUpdates of a namespace from the same version. If either has no chart
+// candidates, each must list the other's image as a companion, and their origins must not be known to differ.
 func SharesRelease(u, other *candorv1alpha1.ImageUpdate) bool {
 	own, theirs := ReleaseOf(u), ReleaseOf(other)
 	if own == nil || theirs == nil {

@@ -15,19 +15,21 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// A candidate's removedHashes is hashesPrefix, followed by one hash of hashLength characters for each ID. The prefix tells an empty set from
-// a verdict of an earlier version.
+// A candidate's removedHashes is hashesPrefix, followed by one hash of hashLength characters for each ID. The prefix distinguishes an
+// empty set from a verdict of an earlier version.
 const (
 	hashesPrefix = "1:"
 	hashLength   = 8
 	maxHashes    = (65536 - len(hashesPrefix)) / hashLength
 )
 
-// Removals holds the vulnerabilities that a candidate removes from the image of its ImageUpdate.
+// Removals holds the vulnerabilities that a candidate removes from the image of its ImageUpdate, whereas c.Removed covers the whole
+// release. It includes unconfirmed removals, but no ID that is suppressed or that the policy does not select. Package nextstep uses it
+// to decide whether an update fixes a given vulnerability.
 type Removals struct{ hashes sets.Set[string] }
 
 // RemovalsOf returns the removals of a Better or TradeOff candidate. The boolean is false if the candidate does not store them, because an
-// earlier version has judged it, or because they are too many.
+// earlier version has judged it, or because they are too many. Has is then false for every ID, even for one that c removes.
 func RemovalsOf(c *candorv1alpha1.Candidate) (Removals, bool) {
 	encoded, isStored := strings.CutPrefix(c.RemovedHashes, hashesPrefix)
 	r := Removals{sets.New[string]()}
