@@ -15,30 +15,32 @@ import (
 )
 
 // This file is for a message that a sink has rejected, as Discord does with one of over 2,000 characters. The notification controller then
-// calls Split and sends the parts, which it splits again if they are rejected too. A single bad event therefore cannot block the others.
+// calls Split and sends the parts, which it splits again if they are rejected too, so that a single bad event does not block the others.
+// After too many rejections in a row, it stops and retries later.
 
 // division is shared by the two parts of a message. A part starts as Message{Message: m.Message}, which copies the content, but nothing
 // that a delivery records. The receipt stays with the whole, and each pending event is in either one part or the whole.
 type division struct {
-	// whole is recorded once the sink has accepted both parts.
+	// whole is recorded once Finish has been called for both parts.
 	whole Message
-	// remaining is the number of parts that the sink has yet to accept.
+	// remaining is the number of parts that are not finished.
 	remaining int
 }
 
-// Split returns two parts to send instead of m. It separates m's overview from the rest. Without an overview, it halves the events, or else
-// the lines, the steps or the image updates. If one long step is left, the result is its short form. Split returns nil if m can be neither
-// divided nor shortened.
+// Split returns two parts to send instead of m. It separates m's overview from the rest. Without an overview, it halves the events (after
+// it has moved any steps out), or else the lines, the steps or the image updates. If nothing is left to divide, the result is one short
+// form of m. That form exists only for a sink of the type Slack, and a message with a step, an update or advice that is too long for
+// Discord. Otherwise, Split returns nil, as it does for Alertmanager's list of open Findings.
 func (m Message) Split() []Message {
 	var first, second Message
 	switch {
 	case m.Overview != nil && len(m.Steps)+len(m.News)+len(m.Events) > 0:
 		first, second = m.splitOverview()
 		m.pending = nil // the second part records the events
-		// A summary is recorded even if the sink rejects its parts, so it must not claim that the sink has read about its exploits.
+		// A summary can be recorded even if the sink rejects its parts, so it must not claim that the sink has read about its exploits.
 		m.receipt.Announcements = nil
 	case len(m.Events) > 1 && len(m.Steps) > 0:
-		// Halving the events would turn a digest into messages about events, which print no steps. All steps therefore move out first.
+		// withEvents overwrites Kind, so the halves of a digest are messages about events, which print no steps. All steps move out first.
 		first, second = m.splitSteps(0)
 		m.pending = nil // the first part records the events
 	case len(m.Events) > 1:
@@ -102,7 +104,7 @@ func (m Message) withLines(lines []sinkformat.NewsLine) Message {
 func (m Message) splitSteps(middle int) (first, second Message) {
 	first = Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
 	first.Steps = m.Steps[:middle]
-	first.PostponedSteps = 0 // only the last part says how many steps are left to the next daily message
+	first.PostponedSteps = 0 // only the last part shows how many steps are left to the next daily message
 	first.Key = hash(m.Key, "first steps")
 
 	second = Message{Message: m.Message}
@@ -134,8 +136,8 @@ func (m Message) withUpdates(updates []sinkformat.Update) Message {
 	return part
 }
 
-// Finish is called once for a message that the sink has accepted. It returns the messages to record: m, and each message whose last missing
-// part it was. There can be several, because a whole can itself be a part.
+// Finish is called once for a message that the sink has accepted, or has rejected and that is dispensable. It returns the messages to
+// record: m, and each message whose last missing part it was. There can be several, because a whole can itself be a part.
 func (m Message) Finish() []Message {
 	if m.division == nil {
 		return []Message{m}
@@ -152,8 +154,8 @@ func (m Message) Finish() []Message {
 func (m Message) IsChatPart() bool { return m.division != nil && sinkformat.FormatOf(m.Sink).IsChat }
 
 // IsDispensable reports whether the controller may record m although the sink has rejected it and it cannot be split. That holds if no
-// Finding or ImageUpdate waits for m or its whole, as with a summary or a digest. A sink's first message is never dispensable, because it
-// is the test of whether the sink works.
+// Finding or ImageUpdate waits for m or its whole, as with a summary or a digest. A chat sink's first message is never dispensable,
+// because it is the test of whether the sink works.
 func (m Message) IsDispensable() bool {
 	if len(m.pending) > 0 || len(m.Updates) > 0 || m.isFirst {
 		return false

@@ -15,7 +15,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// state is the part of a Finding's status that triggers notifications. The zero value stands for a Finding that is new.
+// This file maps a change between two states to at most one event about the whole Finding. events.go chooses the known state, applies the
+// minimum severity, and adds the events about entries. For a Finding that is sent by ID, chat then compares the IDs, and may send nothing.
+// The alerts for open Findings follow the current state without any event.
+
+// state is the part of a Finding's status that triggers notifications. The zero value stands for a Finding that is not verified yet or,
+// as the known state, one that is new to the sink.
 type state struct {
 	// status is the severity if the Finding is open, and statusResolved or statusSuppressed otherwise.
 	status string
@@ -113,7 +118,8 @@ func eventSince(known state, f *candorv1alpha1.Finding, isSubscribed func(candor
 }
 
 // eventBetween returns the most important event caused by a change in state from known to current. It considers only event types
-// for which isSubscribed returns true. If there is no such event, the result is empty.
+// for which isSubscribed returns true. If there is no such event, the result is empty. A lower severity and the start of a suppression
+// cause none.
 func eventBetween(known, current state, isSubscribed func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	wasOpen, isOpen := known.isOpen(), current.isOpen()
 	hasRecurred := current.recurrences != known.recurrences

@@ -13,7 +13,8 @@ import (
 )
 
 // Only this file reads and writes status.sinks[].notifiedSteps. The value is a list of SUBJECT:STATE, separated by spaces, latest first.
-// A daily message compares these records with the current steps, and lists the steps whose state differs.
+// Only chat sinks have records. followups.go selects the steps to follow and computes their states, and a daily message lists those
+// whose state differs from the record. The list does not prevent a repeated proposal: status.notifiedDigests in the ImageUpdate does.
 const (
 	subjectLength, stateLength = 8, 5
 	// maxStepRecords keeps the records of 100 sinks well below the size limit of a resource.
@@ -23,7 +24,8 @@ const (
 	stateUnknown = "?"
 )
 
-// stepRecord is the state in which a chat sink has received a step. Both fields are short hashes.
+// stepRecord is the state in which a chat sink has received a step. Both fields are short hashes, except for the states
+// stateWithdrawn and stateUnknown.
 type stepRecord struct {
 	// subject identifies the ImageUpdate and the version that the step is about.
 	subject string

@@ -19,7 +19,11 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// maxSteps is the number of steps in a summary, and in a digest in which no step has changed.
+// This file selects the steps that chat shows. A summary has the most urgent tasks. setProgress in overview.go fills a digest in this
+// order: the most urgent task, up to maxLinks changed steps and fixes for new exploits (addDigestSteps), waiting steps if there are still
+// fewer than maxSteps (addPullRequests), and up to maxSteps undeployed fixes (addUndeployed). It can then skip the whole digest.
+
+// maxSteps is the maximum number of steps in a summary. A digest can have more.
 const maxSteps = 3
 
 // describeTasks returns the steps of a summary or a digest.
@@ -58,8 +62,9 @@ func (c chatPlanner) ratedID(f *candorv1alpha1.Finding, id string, rated urgency
 	return c.newsID(f, id, view{rank: rated.Rank, hasFix: rated.IsFixable, isExploited: rated.IsExploited})
 }
 
-// AddAdvice adds the advice of the ImageUpdates without a proposal to the messages that have news about their Findings. Such an image gets
-// no message of its own, and no message waits for its advice. A message about a deadline also gets the pull requests that would meet it.
+// AddAdvice adds the advice of the ImageUpdates to the chat messages that have lines about their Findings. An image without an offer gets
+// no message of its own, and no message waits for its advice. For an image with an offer, the advice is mostly about a later release. A
+// message about a deadline also gets the pull requests that would meet it. The controller calls AddAdvice after Target.Plan.
 func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []*candorv1alpha1.Finding) {
 	if !slices.ContainsFunc(messages, func(m Message) bool { return len(m.News) > 0 }) {
 		return
@@ -187,7 +192,8 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	}
 }
 
-// listRejectedPullRequests returns the pull requests of other tools whose version is rejected, by URL.
+// listRejectedPullRequests returns the pull requests of other tools whose version is rejected, by URL. The sink's minimum
+// severity does not apply.
 func (c chatPlanner) listRejectedPullRequests() map[string]nextstep.OtherPullRequest {
 	byURL := map[string]nextstep.OtherPullRequest{}
 	for i := range c.Updates {

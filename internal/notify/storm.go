@@ -10,16 +10,21 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// Events about Findings wait first for the window, and then for the end of a storm. All pending events wait and leave together, however
+// severe they are. Chat's lines about IDs wait for the window, but neither wait for a storm nor count toward one. Alertmanager's alerts for
+// open Findings wait for neither, and summaries, digests and image updates have their own waits.
+
 const (
-	// stormSize is the number of changes from which a message waits until the Findings have stopped changing.
+	// stormSize is the number of changed Findings from which a message waits until the Findings have stopped changing.
 	stormSize = 25
 	// minStormPause is the shortest pause that ends a storm, because the times of changes are rounded down to seconds.
 	minStormPause = 5 * time.Second
-	// maxStormDelay is the maximum time for which a storm delays an event.
+	// maxStormDelay is the age of the oldest pending event at which a storm no longer delays any event.
 	maxStormDelay = 5 * time.Minute
 )
 
-// windowDelay returns how much longer the oldest event waits for others. The window is GroupingDelay long.
+// windowDelay returns how much longer the oldest event waits for others. The window is GroupingDelay long, and later events do not
+// extend it.
 func (r *recipient) windowDelay(events []pendingEvent) time.Duration {
 	if len(events) == 0 {
 		return 0

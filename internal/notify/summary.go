@@ -15,11 +15,15 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file has the parts of the summary that programs and chat share. Chat also waits up to 2 hours for firstScanDelay in scans.go, and
+// gets an overview from overview.go. If its summary must wait or is empty, a chat sink's first message is a greeting. Alertmanager
+// receives no summary, and only records the times.
+
 // needsSummary reports whether the sink has yet to receive its summary. A time in the future is from a wrong clock, and counts as none.
 func (r *recipient) needsSummary() bool { return !isPast(r.status.SummaryTime, r.now) }
 
 // summaryDelay returns how long a new sink's summary waits for the first Findings. A summary that is too early would count too few, and the
-// rest would be announced one by one.
+// rest would be announced one by one. maxSummaryDelay limits only the wait for a quiet period, and not that for a scanner to exist.
 func (r *recipient) summaryDelay(list []*candorv1alpha1.Finding) time.Duration {
 	available := meta.FindStatusCondition(r.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
 	switch {
@@ -78,7 +82,7 @@ func (r *recipient) quietDelay(findings []*candorv1alpha1.Finding, lastChange me
 }
 
 func (r *recipient) summaryMessage(findings []*candorv1alpha1.Finding) Message {
-	// A held ID can return without an event, so the summary must count it as open.
+	// A held ID can return without an event, so the summary counts its Finding as open, unless that Finding has ended.
 	inView := make([]*candorv1alpha1.Finding, len(findings))
 	for i, f := range findings {
 		inView[i] = withHeldIDs(f, r.now)
@@ -100,6 +104,7 @@ func (r *recipient) setSummaryTimes(status *candorv1alpha1.SinkStatus) {
 	}
 }
 
+// summarize counts open Findings, and not IDs, for a summary or a digest. They must be selected and meet the sink's minimum severity.
 func (r *recipient) summarize(findings []*candorv1alpha1.Finding) sinkformat.Summary {
 	s := sinkformat.Summary{BySeverity: map[candorv1alpha1.Severity]int{}}
 	for _, f := range findings {

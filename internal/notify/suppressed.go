@@ -20,6 +20,9 @@ import (
 
 // This file builds the Suppressed events. Without them, a team could hide a vulnerability from the sinks of a ClusterSignalPolicy without a
 // trace. A team's rule is one from a Suppression in its namespace, and not from a ClusterSuppression or a VEXSource.
+//
+// Only the sinks of a ClusterSignalPolicy receive the event: chat by default, and the others if their events field lists it. It names only
+// the IDs that newlySuppressed selects. The end of a suppression is not handled here.
 
 // suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
 // Suppressed event neither replaces nor implies another event.

@@ -98,7 +98,9 @@ type knowledgeSource struct {
 	exploitFirstSeen time.Time
 }
 
-// survey looks IDs up in all Findings of a chat sink.
+// survey looks IDs up in the Findings that a chat sink selects and that are sent by ID, so that an ID that the sink knows from one workload
+// is not announced as new for the next. It lasts for one plan, and decides nothing: judgeChange in judge.go compares each change with the
+// result of lookUp and with the sink's announcements.
 type survey struct {
 	chatPlanner
 	findings []*candorv1alpha1.Finding
@@ -111,7 +113,7 @@ type survey struct {
 	// false and deadlinesTime is now, so that earlier deadlines are no news.
 	deadlinesTime    time.Time
 	hasDeadlinesTime bool
-	// isIncomplete is true if a Finding could not be read.
+	// isIncomplete is true if a Finding could not be read. The results then lack its IDs, so dueNews postpones all lines.
 	isIncomplete bool
 }
 
@@ -144,7 +146,8 @@ func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
 	return f.Spec.History.Digest == "" && now.Sub(EntriesTime(f)) > history.ReturnWindow
 }
 
-// addPending adds a complete Finding that has an event. It also remembers what the sink will know after the delivery.
+// addPending adds a complete Finding that has an event. It also remembers what the sink will know after the delivery. If
+// the delivery fails, the position in that version is not the recorded one, so the Finding is read again.
 func (s *survey) addPending(f *candorv1alpha1.Finding, notified position) {
 	s.pending[f.UID] = s.recollect(f, notified).groups
 	for i := range s.pending[f.UID] {
@@ -243,7 +246,7 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recolle
 	return r
 }
 
-// lookUp returns what the sink knows about the IDs, by newsKey.
+// lookUp returns what the sink knows about the IDs before this delivery, by newsKey. A fact counts if the sink has it from any Finding.
 func (s *survey) lookUp(ids []string) map[string]knowledge {
 	known := make(map[string]knowledge, len(ids))
 	if len(ids) == 0 {

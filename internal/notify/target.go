@@ -22,7 +22,8 @@ import (
 const (
 	// quietPeriod is how long Findings must stay unchanged before the first scan of a namespace is considered complete.
 	quietPeriod = 30 * time.Second
-	// maxSummaryDelay is the maximum time to wait before sending the first summary, even if Findings are still changing.
+	// maxSummaryDelay limits how long a summary waits for a quietPeriod. The summary waits without a limit while the policy has no scanner
+	// and no Finding, and chat also waits up to maxFirstScan for the scanner's first pass.
 	maxSummaryDelay = 10 * time.Minute
 	// budgetInterval is the minimum time between notifications about an exhausted budget. Budgets use a sliding window, so a budget can be
 	// exhausted many times a day.
@@ -54,9 +55,11 @@ type Target struct {
 	News *NewsMemory
 	// Policies holds all policies that govern the Findings. They determine the deadlines.
 	Policies policy.Set
-	// Read is called for the Findings in a message that is due. If it returns false, the changes are postponed.
+	// Read is called for the Findings in a message that is due. If it returns false, the changes are postponed, but readForLine
+	// falls back to ReadFinding for chat's steps, deadlines and daily lines.
 	Read func(*candorv1alpha1.Finding) (Details, bool)
-	// ReadFinding is like Read, but omits the entries of the reports. It is called for the Findings that News lacks.
+	// ReadFinding is like Read, but omits the entries of the reports. It is called for the Findings that News lacks, and for
+	// summaries and digests.
 	ReadFinding func(*candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool)
 	// ListFindings calls visit for those of the Findings that are cheaper to read together than with ReadFinding. It can be nil.
 	ListFindings func(wanted []*candorv1alpha1.Finding, visit func(cached, whole *candorv1alpha1.Finding))
@@ -90,7 +93,7 @@ type planner interface {
 	keepsStates() bool
 }
 
-// plannerAt is the only place that depends on the kind of sink.
+// plannerAt selects the planner for the kind of sink. The messages about image updates have no planner, and updates.go checks the kind.
 func (t Target) plannerAt(now time.Time) (planner, *recipient) {
 	r := t.recipientAt(now)
 	switch format := sinkformat.FormatOf(t.Sink); {
@@ -104,7 +107,8 @@ func (t Target) plannerAt(now time.Time) (planner, *recipient) {
 	}
 }
 
-// Plan returns what is due now. A new sink first receives a summary of the open Findings, and is then notified of changes.
+// Plan returns what is due now, and neither sends nor stores anything. A new sink receives a summary of the open Findings before any
+// change, and chat can receive a greeting before that. Alertmanager receives all open Findings each time, and no summary.
 func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	rules, r := t.plannerAt(now)
 	p := Plan{Status: r.status, Wait: maxWait}
@@ -118,7 +122,8 @@ func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	return p
 }
 
-// DescribeDelivery reports whether the sink has been notified of f's current state, and returns the reason as a sentence.
+// DescribeDelivery reports whether the sink has been notified of f's current state, and returns the reason as a sentence. It serves
+// kubectl candor why, which sets only Policy and Sink.
 func (t Target) DescribeDelivery(f *candorv1alpha1.Finding, now time.Time) (isNotified bool, reason string) {
 	rules, r := t.plannerAt(now)
 	v := rules.judge(r.track(f))

@@ -24,6 +24,7 @@ import (
 //
 // An alert that is not resolved keeps its ticket open for its whole lifetime. A Finding records only its previous severity and owner, so
 // the memory resolves the other outdated alerts: after several quick changes, a change of image, or the deletion of the Finding.
+// The lifetime is alerts.lifetimeHours, or else 30 minutes. A restart loses the memory, and those alerts then fire until they expire.
 type AlertMemory struct {
 	// DeliveredTime is the time when the latest alerts that the sink has accepted were built. The caller sets it.
 	DeliveredTime time.Time
@@ -72,13 +73,14 @@ func (m *AlertMemory) complete(alerts []sinkformat.Alert, lifetime time.Duration
 	return append(firing, resolved...)
 }
 
-// hasDelivered reports whether an alert that ended at the given time has been resent for long enough to reach all replicas.
+// hasDelivered reports whether an alert that ended at the given time has been resent for long enough to reach all replicas. That is
+// 30 minutes, whatever the sink's lifetimeHours.
 func (m *AlertMemory) hasDelivered(end time.Time) bool {
 	return m.DeliveredTime.Sub(end) > sinkformat.AlertLifetime
 }
 
 // hasOwnerLabel reports whether the sink's alerts have the label owner. A new label changes the identity of existing alerts, so only a sink
-// that sets the alerts field gets it.
+// that sets the alerts field gets it, and only if it has tickets or selects by owner.
 func (a alertPlanner) hasOwnerLabel() bool {
 	if a.Sink.Alerts == nil {
 		return false
@@ -112,8 +114,8 @@ func (a alertPlanner) previousOwnerAlerts(f *candorv1alpha1.Finding) []sinkforma
 }
 
 // withTicketDetails adds the annotations for a ticket to f's firing alert. Alertmanager ignores a changed annotation until the route's
-// repeat_interval ends, but it notifies the receiver of each newly resolved alert. After a change, the result therefore has a second alert,
-// which is already resolved so that it cannot keep the ticket open.
+// repeat_interval ends, but it notifies the receiver of each newly resolved alert. For 30 minutes after a change, the result therefore has
+// a second alert, which is already resolved so that it cannot keep the ticket open. The first alert of a ticket waits for f's owner.
 func (a alertPlanner) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha1.Finding) []sinkformat.Alert {
 	if !a.hasTickets() {
 		return []sinkformat.Alert{alert}

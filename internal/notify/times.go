@@ -53,7 +53,7 @@ func sinceFirstScan(f *candorv1alpha1.Finding, since time.Time) time.Time {
 
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-// isPast is false for the zero time, and for a time that a wrong clock has stored.
+// isPast is false for the zero time, and for a time after now, which a wrong clock must have stored.
 func isPast(t metav1.Time, now time.Time) bool { return !t.IsZero() && !t.After(now) }
 
 // timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the

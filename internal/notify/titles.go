@@ -30,7 +30,7 @@ func titleOf(f *candorv1alpha1.Finding, entry findings.Entry) string {
 	}
 }
 
-// chatSummaryOf returns f's summary, unless that can quote a configuration.
+// chatSummaryOf returns f's summary for chat. That of a configuration error can quote a secret, so a fixed sentence replaces it.
 func chatSummaryOf(f *candorv1alpha1.Finding) string {
 	if provider.ClassOf(f.Spec.Source.Provider) == findings.ClassConfigurationError {
 		return fleet.Cause(f.Spec.Summary)
@@ -39,7 +39,7 @@ func chatSummaryOf(f *candorv1alpha1.Finding) string {
 }
 
 // withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash, so the entries are dropped,
-// and their titles become the summary.
+// and their titles become the summary. Other events are unchanged. Only chat calls it, so programs receive the Finding's own summary.
 func (e pendingEvent) withCauses() pendingEvent {
 	if provider.ClassOf(e.Provider) != findings.ClassConfigurationError {
 		return e

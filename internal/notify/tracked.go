@@ -13,13 +13,13 @@ import (
 type tracked struct {
 	*candorv1alpha1.Finding
 	current state
-	// record is zero unless isRecorded is true.
+	// record is zero unless isRecorded is true. Without a record, the sink can still know the Finding from its summary.
 	record     record
 	isRecorded bool
 }
 
-// track reads f's record. It drops a deferral that a daily message has ended, and times in the future, which would hide all changes until
-// then.
+// track reads f's record. It drops a deferral that a daily message has ended, and times that are too late for f's own history or status,
+// which would hide all changes until then. It changes only the result, and not the stored record.
 func (r *recipient) track(f *candorv1alpha1.Finding) tracked {
 	text, isRecorded := f.Status.NotifiedStates[r.key]
 	if !isRecorded {

@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// maxUpdates is the maximum number of image updates in one message.
+	// maxUpdates is the maximum number of routine image updates in one message.
 	maxUpdates = 100
 	// maxLinks is the number of pull requests that fit into a message for any chat service.
 	maxLinks = 8
@@ -29,13 +29,16 @@ const (
 	maxScanDelay = 10 * time.Minute
 )
 
-// addUpdates adds the messages about the proposals that the sink has not received. They wait until the sink has received its summary.
+// addUpdates adds the messages about the offers that the sink has not received, for any kind of sink. They wait until the summary is
+// recorded, then for one window from the oldest offer, or up to maxScanDelay while other images are unfinished. Only chat receives
+// trade-offs, unconfirmed offers and withdrawals. A pull request that opens later causes a second message only in chat, and only if it
+// removes a new exploit. followups.go leaves the other changes to the daily message.
 func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
 		return
 	}
 	if sinkformat.FormatOf(r.Sink).IsChat && r.status.LinksStartTime.IsZero() && len(r.Updates) > 0 {
-		// This marks the sink as one whose records say which links it has received. listPendingUpdates treats older records differently.
+		// This marks the sink as one whose records show which links it has received. listPendingUpdates treats older records differently.
 		plan.Status.LinksStartTime = metav1.NewTime(r.now)
 	}
 
@@ -111,7 +114,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		if isChat {
 			link = LinkKey(u, r.now)
 		}
-		// Chat receives a known version again if its pull request has since become the fix for a new exploit. Only then is link set.
+		// Chat receives a known version again if its pull request has since become the fix for a new exploit. link is empty for any other fix.
 		isKnown := isNotified(u, u.Status.Offer(), r.Updates, r.key)
 		isLinkDue := lacksLink(link, r.Updates, r.key) // false for an empty link
 		if isKnown && !isLinkDue {
@@ -126,7 +129,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
 			continue
 		case !isChat && u.Status.TradeOff != nil, !isChat && u.Status.Offer().Unconfirmed != nil:
-			// A program may deploy whatever it receives, but these need a person's decision.
+			// A program may deploy whatever it receives, but these need a person's decision. Alertmanager does not receive them either.
 			continue
 		case isChat && step.AwaitsRollout:
 			// Git already has the version. If the rollout needs a person, the digest reports that.
@@ -156,8 +159,8 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 	return pending, timeRemaining(oldest, r.GroupingDelay, r.now)
 }
 
-// isWorthAwaiting reports whether a message waits for the images that are being scanned, or checked in Git. The fix for a new exploit does
-// not wait for routine work.
+// isWorthAwaiting reports whether a message waits for the images that are being scanned, or checked in Git. In chat, the fix for a new
+// exploit does not wait for routine work, and the other pending updates leave with it. Other sinks have no LinkKey, so they always wait.
 func isWorthAwaiting(unfinished []*candorv1alpha1.ImageUpdate, pending []sinkformat.Update, now time.Time) bool {
 	isUrgent := slices.ContainsFunc(pending, func(u sinkformat.Update) bool { return u.LinkKey != "" })
 	return slices.ContainsFunc(unfinished, func(u *candorv1alpha1.ImageUpdate) bool {
@@ -186,7 +189,8 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 	}
 }
 
-// selectsProposal reports whether p removes a vulnerability of at least the sink's own minimum severity.
+// selectsProposal reports whether p removes a vulnerability of at least the sink's own minimum severity. The policy's
+// minimum is not checked here.
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
 	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= r.sinkMinRank()
 }

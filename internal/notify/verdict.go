@@ -16,7 +16,7 @@ import (
 // verdict is a planner's decision about one Finding.
 type verdict struct {
 	reason reason
-	// event is set if a change is pending.
+	// event is set if a change is pending. It can still wait, or turn out to be silent. An open Finding's alert needs no event.
 	event *pendingEvent
 	// alertEnd is the time when the alert of a Stale Finding stops firing. Other verdicts leave it zero.
 	alertEnd time.Time
@@ -57,6 +57,8 @@ func (r reason) needsSink() bool {
 	return slices.Contains([]reason{summaryPending, eventPending, comparisonPending, alertFires, staleAlertFires}, r)
 }
 
+// describe returns the sentence that kubectl candor why prints. DescribeDelivery replaces it with a failing sink's error if the reason
+// needsSink. The default case is upToDate.
 func (r *recipient) describe(v verdict, f *candorv1alpha1.Finding) string {
 	switch v.reason {
 	case otherOwner:
@@ -119,7 +121,8 @@ func (r *recipient) whyUnselected(f *candorv1alpha1.Finding) reason {
 	}
 }
 
-// whyNoEvents returns the reason why the sink cannot receive any event about f now, if any.
+// whyNoEvents returns the reason why the sink cannot receive any event about f now, if any. Planners check it before the severity and the
+// subscriptions. Alertmanager's alert for an open Finding uses only whyUnselected, so it needs no summary and can fire while f is Stale.
 func (r *recipient) whyNoEvents(f *candorv1alpha1.Finding) reason {
 	unselected, outcome := r.whyUnselected(f), f.Status.VerificationOutcome
 	switch {

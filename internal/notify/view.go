@@ -17,18 +17,20 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// view is what one sink sees of an ID at one time. News is the difference between two views.
+// view is what one sink sees of an ID at one time. News is the difference between two views, which entries.go computes for events
+// and judge.go for chat's lines. A view does not show whether the ID is still present.
 type view struct {
-	// rank is the severity that the sink's own policy assigns.
+	// rank is the scanner's severity. The sink's own policy assigns that of an unrated entry.
 	rank findings.Rank
-	// isSelected is true if the ID meets that policy and the sink's minimum severity.
+	// isSelected is true if the ID meets the minimum severity, is not suppressed, and has a fix if the policy ignores unfixed IDs.
 	isSelected          bool
 	hasFix, isExploited bool
 	// exploitHiddenBy names the Suppression that hides an exploited ID of at least the sink's minimum severity. Only chat sets it.
 	exploitHiddenBy string
 }
 
-// viewer computes the views of one Finding's IDs for one sink. The other policies that govern the Finding have no influence.
+// viewer computes the views of one Finding's IDs for one sink. It applies only the sink's own policy, but it sees only the IDs that the
+// Finding stores. A sink's minimum below those of all policies therefore adds none.
 type viewer struct {
 	filter policy.Filter
 	// minRank and minExploitedRank are the lowest ranks that the sink receives.
