@@ -15,10 +15,12 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// An addition to the KEV catalog affects all workloads at once, but their Findings are written one by one, which can take minutes. The
-// message does not wait for them.
+// An addition to the KEV catalog affects all workloads at once, but their Findings are written one by one, which can take minutes. A
+// chat message does not wait for them. Instead, dueNews uses this file to complete the workloads of a line that judgeChange has already
+// confirmed.
 
-// addAffected adds the workloads that have a newly exploited ID, but whose Findings do not show the exploit yet.
+// addAffected extends each NewsExploited change to the workloads whose Findings do not show the exploit yet. It adds only those in
+// which the ID is open, and for which the sink has already received the ID.
 func (s *survey) addAffected(changes *changeSet) {
 	named := map[string]sets.Set[types.UID]{}
 	spellings := map[string]string{}
@@ -58,8 +60,9 @@ func (s *survey) addAffected(changes *changeSet) {
 	})
 }
 
-// markLowerBounds sets HasMoreWorkloads if a report has an exploited ID for a container that the lines lack. That happens if only the exploit
-// selects the ID: until the Finding is written, its owner and Suppressions are unknown. list has the Findings of all owners.
+// markLowerBounds sets HasMoreWorkloads, which prints as "at least N workloads", if a report has an exploited ID for a container that
+// the lines lack, or if the search of the reports fails. A container is missing if only the exploit selects the ID: until the Finding
+// is written, its owner and Suppressions are unknown. list has the Findings of all owners.
 func (s *survey) markLowerBounds(lines []sinkformat.NewsLine, list []*candorv1alpha1.Finding) {
 	// For each ID, settled has the Findings that cannot add a workload: a line names them, or they suppress the ID.
 	settled := map[string]sets.Set[types.UID]{}

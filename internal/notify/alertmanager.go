@@ -21,19 +21,22 @@ import (
 )
 
 const (
-	// alertInterval is the interval at which all alerts are resent.
+	// alertInterval is the longest time between two plans, each of which resends the alerts for Findings and for the budget.
 	alertInterval = 5 * time.Minute
 	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
 	// because an alert keeps firing until its end time.
 	maxClockSkew = time.Minute
-	// staleAlertPeriod is how long the alert of a Stale Finding keeps firing, so that a short scanner outage does not resolve it.
+	// staleAlertPeriod is how long the alert of a Stale Finding keeps firing, so that a short scanner outage does not resolve it. A
+	// longer findingLifetime replaces it.
 	staleAlertPeriod = 24 * time.Hour
 	// maxAlerts is the maximum number of alerts in a request.
 	maxAlerts = 200
 )
 
-// alertPlanner serves Alertmanager, which resolves an alert that is not resent. It receives all open Findings instead of a summary and
-// events.
+// alertPlanner serves Alertmanager, which resolves an alert that is not resent. The sink receives no summary, digest or event about a
+// Finding's state. If it subscribes to Created, each open Finding that meets its minimum severity and is not suppressed has a
+// CandorFinding alert instead. Changes to entries, Suppressions and image updates (Target.Plan adds those) become short-lived alerts,
+// which are sent once and expire after sinkformat.AlertLifetime, 30 minutes.
 type alertPlanner struct{ *recipient }
 
 func (a alertPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
@@ -158,7 +161,7 @@ func (a alertPlanner) findingAlerts(f *candorv1alpha1.Finding) []sinkformat.Aler
 	return alerts
 }
 
-// findingLifetime is like AlertLifetime for the alerts of Findings.
+// findingLifetime returns the time after which a Finding's alert expires unless it is resent.
 func (a alertPlanner) findingLifetime() time.Duration {
 	if o := a.Sink.Alerts; o != nil && o.LifetimeHours > 0 {
 		return time.Duration(o.LifetimeHours) * time.Hour

@@ -18,10 +18,12 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// An all-clear means that people can stop working on an ID, so a doubt or a failed search prevents it. The IDs of this file are newsKeys,
-// which are the same in all Findings.
+// An all-clear means that people can stop working on an ID, so a doubt or a failed search prevents it. This file only collects the
+// evidence for a chat sink: allClears finds the candidates, and addUnrecorded marks the doubtful ones as present. judgeChange then
+// leaves the fix of a present ID to the daily message, as fixed in some workloads. The IDs here are newsKeys, which are the same in all
+// Findings.
 
-// allClears returns the IDs that were fixed, and that none of the sink's Findings has.
+// allClears returns the IDs that were fixed, unless one of the sink's Findings has them open, held, or with a fix for a later delivery.
 func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
 	ids := sets.New[string]()
 	for key := range s.byKey {
@@ -54,7 +56,8 @@ func (s *survey) addUnrecorded(known map[string]knowledge, fixed sets.Set[string
 		}
 	}
 
-	// A container that runs an image from before the fix lacks the ID if its last scan is older than the ID's first appearance.
+	// A container that runs an image from before the fix may have the ID without a report of it, if its last scan is older than the ID's
+	// first appearance.
 	for _, fix := range s.distinctFixes() {
 		ids := slices.DeleteFunc(slices.Collect(fix.group.all()), func(id string) bool { return !fixed.Has(id) })
 		if len(ids) == 0 {

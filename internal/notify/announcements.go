@@ -16,8 +16,11 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// A chat sink's status lists the lines that it has recently received, oldest first. With that list, Candor does not repeat an ID whose
-// Findings were deleted, takes back an all-clear, and omits from the daily message what the sink has already received.
+// A chat sink's status lists the lines that it has recently received, oldest first. With that list, judgeChange takes back an
+// all-clear, and does not repeat an ID for a new workload within 7 days after the line, even if the earlier Findings were deleted. An
+// exploited ID is repeated in that case. The daily message uses the list to omit what the sink has already received.
+//
+// Message.Record adds the lines of a message that is sent at once, but those of a daily message only if leavesChangesToDigest is true.
 
 // These sizes in bytes keep the announcements of 100 sinks well below the size limit of a resource.
 const (
@@ -42,7 +45,8 @@ func newsKey(f *candorv1alpha1.Finding) func(id string) string {
 
 // announcing holds what a message needs to record its lines in the sink's status.
 type announcing struct {
-	// time is the time before which the lines cover the changes to their IDs in all Findings.
+	// time is the time before which the lines cover the changes to their IDs in all Findings. It is the time of the plan, or earlier if a
+	// changed Finding could not be read.
 	time time.Time
 	// maxBytes is the sink's share of the status. It is zero for a message whose lines are not recorded.
 	maxBytes int
@@ -55,8 +59,8 @@ func (c chatPlanner) announcingUntil(t time.Time) announcing {
 // IsAnnouncement reports whether Record adds m's lines to the sink's status.
 func (m Message) IsAnnouncement() bool { return len(m.News) > 0 && m.announcing.maxBytes > 0 }
 
-// announcements returns one announcement for each line. m.News starts with the most urgent line, and the result ends with it, because
-// limitAnnouncements drops from the start.
+// announcements returns one announcement for each line, except for the changes that only a daily message has. m.News starts with the
+// most urgent line, and the result ends with it, because limitAnnouncements drops from the start.
 func (m Message) announcements() []candorv1alpha1.Announcement {
 	var list []candorv1alpha1.Announcement
 	for _, line := range slices.Backward(m.News) {
@@ -103,7 +107,8 @@ func newerThan(list []candorv1alpha1.Announcement, age time.Duration, now time.T
 	})
 }
 
-// limitAnnouncements fits list into room bytes. It drops the oldest announcements, and the last IDs of the oldest one that remains.
+// limitAnnouncements fits list into room bytes. It drops the oldest announcements, and the last IDs of the oldest one that remains. It
+// modifies list.
 func limitAnnouncements(list []candorv1alpha1.Announcement, room int) []candorv1alpha1.Announcement {
 	for i, a := range slices.Backward(list) {
 		room -= announcementOverhead

@@ -13,7 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// addBudget adds the message that the policy has exhausted its budget of LLM requests, at most once in a budgetInterval.
+// addBudget adds the message that the policy has exhausted its budget of LLM requests. It serves chat and programs after their summary.
+// Alertmanager receives an alert from alertMessages instead. No message announces that the budget has reset.
 func (r *recipient) addBudget(p *Plan) {
 	exhausted := r.unannouncedExhaustion().UTC()
 	if exhausted.IsZero() {
@@ -28,7 +29,9 @@ func (r *recipient) addBudget(p *Plan) {
 	p.add(m)
 }
 
-// unannouncedExhaustion returns the time when the LLM budget was exhausted, or the zero time if no message about it is due.
+// unannouncedExhaustion returns the time when the LLM budget was exhausted, or the zero time if no message about it is due. It compares
+// the times at which exhaustions began, so each is announced at most once, however long it lasts. One that begins less than a
+// budgetInterval, 24 hours, after the start of the last announced one is never announced.
 func (r *recipient) unannouncedExhaustion() time.Time {
 	exhausted := meta.FindStatusCondition(r.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 	if exhausted == nil || exhausted.Status != metav1.ConditionTrue || !r.subscribesTo(candorv1alpha1.EventBudgetExhausted) {

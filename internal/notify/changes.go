@@ -20,8 +20,10 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// changeSet turns the changes in a chat sink's Findings into lines: add collects them, keep judges them, and lines groups them. It combines
-// the same change to an ID in several Findings, so that a large update needs little memory.
+// changeSet turns the changes in a chat sink's Findings into lines, both for dueNews and for the daily message: add collects them, keep
+// applies the caller's decision about each, and lines groups them. It combines the same change to an ID in several Findings, so that a
+// large update needs little memory. For example, two new HIGH CVEs with a fix in one package are one line with the workloads of both. A
+// CVE with another severity, or without a fix, gets another line.
 type changeSet struct {
 	planner chatPlanner
 	byKey   map[changeKey]*sharedChange
@@ -154,7 +156,7 @@ func (s *changeSet) ids() []string {
 }
 
 // keep gives each change the name that judge returns, and removes it if that is empty. It then merges the changes that a line need not
-// distinguish, and returns the Findings that have lost a change.
+// distinguish, and returns the Findings that have lost a change. dueNews leaves those to the daily message.
 func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[types.UID] {
 	kept, removed := map[changeKey]*sharedChange{}, sets.New[types.UID]()
 	for key, shared := range s.byKey {
@@ -197,7 +199,7 @@ func lineOf(key changeKey, shared *sharedChange) lineKey {
 		// Each cause of a missing scan has its own line, even when it has ended.
 		line.subject = key.id
 	case !key.change.IsAboutOpenIDs():
-		// No report has a fixed ID, so its package is unknown. All fixes of one severity share a line.
+		// No report has a fixed ID, so its package is unknown. The fixes of one severity share a line, and checks have their own.
 	case shared.id.IsCheck:
 		line.subject = key.id
 	case len(shared.packages) > 0:
@@ -235,8 +237,8 @@ func (s *changeSet) lines() []sinkformat.NewsLine {
 // comparePackages puts the shortest name first, because a line is named after it: libc6 stands for libc6-dev and libc-bin.
 func comparePackages(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
-// countAwaitedRescans counts for each line about new vulnerabilities the other containers that run one of the affected images. The scanner
-// has not reached them yet, and they will get no message of their own when it does.
+// countAwaitedRescans counts for each line about new vulnerabilities the other open Findings for one of the affected images. It assumes
+// that the scanner has not reached their containers yet. They will get no message of their own when it does.
 func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Finding) {
 	if len(lines) == 0 {
 		return

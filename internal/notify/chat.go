@@ -16,7 +16,11 @@ import (
 )
 
 // chatPlanner serves Slack, Teams and email. People want to read about a problem once, so a vulnerability or a failed check is compared
-// with all of the sink's Findings. Other Findings are sent one by one.
+// with all of the sink's Findings. Other Findings are judged one by one, but share the message.
+//
+// judge only marks a Finding as pending. For IDs, dueNews and judgeChange decide what is sent at once: mainly an ID that is new to the
+// sink, a gain, a deadline or an all-clear. A known ID in a further workload, or a fix in only some workloads, waits for the daily
+// message. Target.Plan adds the messages about image updates.
 type chatPlanner struct{ *recipient }
 
 func (c chatPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
@@ -155,7 +159,8 @@ func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
 	}
 }
 
-// addFirstMessage adds the summary. If that must wait or is empty, a new sink receives a greeting, so that a wrong URL shows at once.
+// addFirstMessage adds the summary. If that must wait or is empty, or if the sink is failing, a new sink receives one greeting instead,
+// so that a wrong URL shows at once.
 func (c chatPlanner) addFirstMessage(p *Plan, list []*candorv1alpha1.Finding) {
 	summary, isDue := c.dueSummary(p, list)
 	isUntried := c.status.GreetingTime.IsZero() && c.status.SummaryTime.IsZero()
@@ -176,7 +181,8 @@ func (c chatPlanner) addFirstMessage(p *Plan, list []*candorv1alpha1.Finding) {
 	}
 }
 
-// dueSummary waits for the first scans, so that a new channel gets one overview instead of a message for each workload.
+// dueSummary waits for the first scans, so that a new channel gets one overview instead of a message for each workload. summaryDelay
+// waits for the Findings to stop changing, and firstScanDelay for up to 2 hours for the scanner's first pass.
 func (c chatPlanner) dueSummary(p *Plan, list []*candorv1alpha1.Finding) (Message, bool) {
 	if p.waits(c.summaryDelay(list)) || p.waits(c.firstScanDelay(list)) {
 		return Message{}, false
@@ -235,7 +241,8 @@ func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Fin
 	return e
 }
 
-// addDigest adds the digest, or the daily message for a sink that receives no digests.
+// addDigest adds the digest, or the daily message for a sink that receives no digests. On a day without changes or a due reminder,
+// setProgress leaves the digest empty, and Plan.add then records it without sending it.
 func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {
 		return

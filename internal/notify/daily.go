@@ -14,7 +14,8 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// The daily message lists the changes that a chat sink has not received at once, such as a known CVE in a further workload. If
+// The daily message lists the changes that a chat sink has not received at once, such as a known CVE in a further workload. dueNews
+// marks their Findings with a deferral. This file builds only the lines, and addDigest adds the overview or the changed steps. If
 // leavesChangesToDigest is true, the sink subscribes to Digest but omits other events, so the digest must also name their changes.
 
 // dailyInterval is the time between the daily messages to a chat sink that receives no digests.
@@ -47,8 +48,8 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
 }
 
-// dailyMessage returns a message with the deferred changes. It follows the planned messages. The boolean is false if a Finding could not
-// be read.
+// dailyMessage returns a message with the deferred changes, except those that an earlier or a planned message names. The boolean is
+// false if a Finding could not be read.
 func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Message) (Message, bool) {
 	m := c.newDigestMessage()
 	changes, sent, before := newChangeSet(c), c.announcedByID(planned), c.forDigest().newSurvey(list)
@@ -81,8 +82,8 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 	return m, true
 }
 
-// wasShortLived reports whether f is about a run, a deleted Pod or Job, work that stopped long ago, or a workload that came and
-// went since the last daily message.
+// wasShortLived reports whether f's workload is gone, and was a run, a Pod or a Job, stopped long ago, or came and went within one day
+// since the last daily message.
 func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
 	if f.Spec.Observed != candorv1alpha1.OutcomeWorkloadGone {
 		return false
@@ -121,7 +122,7 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 	return changes
 }
 
-// describeDeferral returns the reason why the changes to a complete Finding wait for the daily message.
+// describeDeferral returns the reason why the changes to a complete Finding wait for the daily message, for kubectl candor why.
 func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
 	if f.Spec.Tracking.End.Late {
 		return "The workload stopped long ago, so its end is not announced."
@@ -188,7 +189,8 @@ func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) si
 }
 
 // dailyName returns the name that a change has in the daily message. An ID's first appearance and its all-clear are sent at once, so a
-// deferred appearance is in a further workload, and a deferred fix is in only some.
+// deferred appearance is in a further workload, and a deferred fix is in only some. If the sink omits those events, renameOmittedNews
+// corrects the name afterwards.
 func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.NewsChange {
 	isBacklog := c.finding.Spec.History.Total > maxInitialEntries || !isVulnerability(c.finding)
 	switch {
@@ -197,7 +199,7 @@ func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.News
 	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
 		return sinkformat.NewsDeleted
 	case change == sinkformat.NewsNew && c.notified.isNew && isBacklog && !isMissingScan(c.finding):
-		// A new workload with many known IDs gets one line, instead of one for each package.
+		// A new workload with over 10 IDs, or with failed checks, is only named in the line about added workloads.
 		return sinkformat.NewsAdded
 	case change == sinkformat.NewsNew:
 		return sinkformat.NewsReached

@@ -17,9 +17,12 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// A chat sink receives an ID's deadline once for each stage, however many Findings have the ID. dueNews calls deadlineDelay, findDeadlines
-// and addTo, in that order. The sink's deadlinesTime is the time up to which it was notified of deadlines. A group's closedTime is zero
-// while its IDs are open, and the function earlier ignores a zero time.
+// A chat sink receives a line at once when an ID first reaches a stage in any of its Findings. If further Findings reach that stage
+// later, they are left to the daily message. An ID is due soon in the last fifth of its period. This file covers only the Findings that
+// are sent by ID: the others, and programs, get DueSoon and Overdue events from judgeState.
+//
+// dueNews calls deadlineDelay, findDeadlines and addTo, in that order. The sink's deadlinesTime is the time up to which it was notified
+// of deadlines. A group's closedTime is zero while its IDs are open, and the function earlier ignores a zero time.
 
 // stage is how near an ID is to its deadline.
 type stage int
@@ -84,8 +87,8 @@ func (e pendingEvent) isOnlyAboutDeadline() bool {
 	return isAboutDeadline && e.entriesSince.IsZero()
 }
 
-// deadlineDelay returns how long the deadlines that have passed wait for those that follow. A backlog's deadlines are as far apart as its
-// first scans, and would otherwise be one message for each image.
+// deadlineDelay returns how long the deadlines that have passed wait for those that follow within 2 hours of the first. A backlog's
+// deadlines are as far apart as its first scans, and would otherwise be one message for each image. Other changes do not wait.
 func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 	if s.awaitsStatuses() {
 		return changingRecheck
@@ -112,8 +115,8 @@ func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 	return max(last.Sub(s.now)+max(s.GroupingDelay, changingRecheck), 0)
 }
 
-// awaitsStatuses reports whether the Findings are catching up with their deadlines, as after an outage. The wait is limited, because a
-// Finding may be impossible to write.
+// awaitsStatuses reports whether the Findings are catching up with their deadlines, as after an outage. The wait is limited to 5
+// minutes, because a Finding may be impossible to write.
 func (s *survey) awaitsStatuses() bool {
 	isBehind := func(f *candorv1alpha1.Finding) bool {
 		return !f.Status.DueTime.IsZero() && stageAt(s.firstPeriodOf(f), s.now) > stateOf(&f.Status).stage()
@@ -168,7 +171,7 @@ type dueDeadlines struct {
 	hasMoved bool
 	// isDelayed is true while the deadlineDelay lasts.
 	isDelayed bool
-	// wait is the time until the next deadline.
+	// wait is the time until the delay ends, or until the next stage in a Finding that is already due soon or overdue.
 	wait time.Duration
 }
 

@@ -11,8 +11,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// MigrateFindingStatus converts a status that an earlier version stored. Delivered events are not sent again, and undelivered events
-// remain due.
+// MigrateFindingStatus converts a status that an earlier version stored, and leaves any other as it is. It changes f only in memory.
+// Delivered events are not sent again, and the first undelivered event of each sink remains due.
 func MigrateFindingStatus(f *candorv1alpha1.Finding) {
 	sinks, isMigrated := f.MigrateStatus()
 	if !isMigrated {
@@ -43,7 +43,7 @@ func MigrateFindingStatus(f *candorv1alpha1.Finding) {
 }
 
 // migrateSinkStatus converts a status that an earlier version stored, so that the sink does not receive a second summary or budget
-// notification.
+// notification. StatusOf applies it to each copy that it returns.
 func migrateSinkStatus(p *candorv1alpha1.SignalPolicy, status *candorv1alpha1.SinkStatus) {
 	if !status.Migrate() {
 		return

@@ -17,8 +17,12 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// This file counts Findings and entries for the digest of any sink. overview.go adds the parts that only chat receives.
+// This file counts for the digests of chat and programs. Alertmanager receives none. Both use buildDigest, but only programs use
+// countEntries: chat counts its IDs in overview.go. Each planner's addDigest decides whether a digest is sent.
 
+// buildDigest counts the selected Findings that meet the sink's minimum severity. Only the summary counts suppressed ones. The counts
+// by outcome are current totals, so Resolved includes Findings that ended before since. Changes covers the time after since, and has at
+// most the creation and the latest change of each Finding.
 func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.Time) *sinkformat.Digest {
 	d := &sinkformat.Digest{
 		Summary: r.summarize(findings), WindowSeconds: int64(r.now.Sub(since) / time.Second),
@@ -52,7 +56,8 @@ func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.T
 	return d
 }
 
-// countEntries returns the EntryCounts for a digest. The boolean is false if a Finding could not be read.
+// countEntries counts the IDs that are new or fixed after since, and those that are overdue now. An ID counts once for each Finding
+// that has it. The boolean is false if a Finding could not be read.
 func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time) (sinkformat.EntryCounts, bool) {
 	var counts sinkformat.EntryCounts
 	for _, f := range list {
@@ -101,8 +106,9 @@ func (r *recipient) newDigestMessage() Message {
 	return m
 }
 
-// digestStart returns the time after which a digest counts changes. For the first digest, that is one second before the summary: stored
-// times have whole seconds, and a summary follows a quietPeriod without changes, so a change in its second came after it.
+// digestStart returns the time after which a chat sink's overview counts changes. For the first digest, that is one second before the
+// summary: stored times have whole seconds, and a summary follows a quietPeriod without changes, so a change in its second came after
+// it.
 func (r *recipient) digestStart() time.Time {
 	last := r.status.LastDigestTime.Time
 	if last.Equal(r.status.SummaryTime.Time) {

@@ -17,13 +17,15 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// This file adds the changed entries and the best upgrade to an event about one Finding. An event's entriesSince is the time after which
-// its entries have changed, and is zero if none has.
+// This file adds the changed entries and the best upgrade to an event about one Finding, after the planner has found that event. It
+// serves programs, Alertmanager's alerts about changed entries, and the Findings that chat does not receive by ID. Chat's lines about
+// IDs follow the rules in judge.go instead. An event's entriesSince is the time after which its entries have changed, and is zero if
+// none has.
 
 const (
-	// maxEventEntries is the maximum number of IDs that one message names for a Finding.
+	// maxEventEntries is the maximum number of IDs that one event names. OmittedEntries counts the rest.
 	maxEventEntries = 100
-	// maxInitialEntries is the maximum number of IDs that a Created or Recurred event names. With more, the Finding is announced as a whole.
+	// maxInitialEntries is the maximum number of IDs that a Created or Recurred event names. With more, the event names none.
 	maxInitialEntries = 10
 )
 
@@ -61,7 +63,8 @@ func (r *recipient) read(f *candorv1alpha1.Finding) (Details, bool) {
 	return details, isRead && EntriesTime(details.Finding).Equal(EntriesTime(f))
 }
 
-// addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait.
+// addDetails completes e with the changed entries and the best upgrade, which is the first step of the Finding's upgrade plan. It
+// returns false if e has to wait.
 func (r *recipient) addDetails(e *pendingEvent) bool {
 	if !e.needsDetails() {
 		return true
@@ -119,8 +122,8 @@ func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []sinkformat.Entr
 	return findings.Clean(upgrade.DescribeEndOfLife(plan.EndOfLifeOS), maxSummary)
 }
 
-// changeSince compares an ID's current view with its view at the time up to which the sink was notified. It returns the most important
-// change that the sink wants, if any, and the time that identifies that change.
+// changeSince compares an ID's current view with its view at the time up to which the sink was notified. It returns the first change in
+// the table that has happened and that isWanted accepts, if any, and the time that identifies that change.
 func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(candorv1alpha1.Change) bool) (candorv1alpha1.Change, time.Time) {
 	before, now := v.at(item, since), v.current(item)
 	if !now.isSelected {

@@ -13,8 +13,18 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// This file finds the pending event of one Finding for any kind of sink. judgeState compares the Finding's state, judgeEntries its history,
-// and combine makes one event of both. f.current is the Finding's state now, and f.record is zero unless f.isRecorded is true.
+// This file finds the pending event of one Finding, in three steps:
+//
+//  1. judgeState compares the Finding's state with the one that the sink knows: from its record, or else from its summary. eventBetween
+//     in state.go lists the transitions, such as Created, Escalated and Resolved, and selects the first that the sink subscribes to.
+//  2. judgeEntries searches the Finding's history for changes to entries after the time up to which the sink knows them.
+//  3. combine makes one event of both. It has the type from the first step, if there is one.
+//
+// For example, a new CRITICAL CVE in a HIGH Finding is one Escalated event that lists the CVE. A new HIGH CVE is a NewEntries event.
+//
+// Programs use all three steps, and so does chat, except that judgeHistory replaces judgeEntries for a Finding that is sent by ID.
+// Alertmanager skips judgeState. The planners first exclude Findings with whyNoEvents, and can delay, reduce or drop an event
+// afterwards. f.current is the Finding's state now, and f.record is zero unless f.isRecorded is true.
 
 // stateChange is the event about a Finding as a whole, or the reason why there is none.
 type stateChange struct {
@@ -113,7 +123,8 @@ func (r *recipient) isNewToSink(f tracked) bool {
 	if f.isRecorded && r.digested.IsZero() {
 		return f.record.state.isNew()
 	}
-	// If digested is set, summarized has moved up to the last digest. That digest stands for an older Finding even if its record is new.
+	// If digested is set, summarized has moved up to the last digest. That digest stands for an older Finding even if its record has the
+	// zero state.
 	hasRecordedDelivery := f.isRecorded && !f.record.state.isNew()
 	hasArrivedSinceSummary := f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding)
 	return hasArrivedSinceSummary && !hasRecordedDelivery
@@ -147,9 +158,9 @@ func (r *recipient) entriesNotifiedUntil(f tracked) time.Time {
 }
 
 // entriesSummarizedUntil returns the time up to which a summary stands for f's entries. It stands for the first scans, but not for the
-// latest changes to an older Finding. After a restore from a backup, or after a policy was recreated, Candor records the changes that it
-// has missed just before it sends a new summary. That summary waits for at most maxSummaryDelay, so the changes within that time are sent
-// as news.
+// latest changes to an older Finding. After a restore from a backup, or after a policy was recreated, Candor records the changes that
+// it has missed just before it sends a new summary. The changes from maxSummaryDelay before that summary, or before the policy's
+// creation, are therefore sent as news. This margin is the same for chat, whose summary can wait longer.
 func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized time.Time) time.Time {
 	switch h := f.Spec.History; {
 	case h == nil:
@@ -159,7 +170,7 @@ func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized
 		// summary is.
 		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
 	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
-		// The Finding's first scan was before the summary began to wait, so a change during the wait can be one that Candor had missed.
+		// The first scan was over maxSummaryDelay before the summary, so a change within that margin can be one that Candor had missed.
 		return summarized.Add(-maxSummaryDelay)
 	default:
 		// The first scan is one that the summary has waited for, or a later one.

@@ -17,8 +17,10 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// A message that asks for a merge or a deployment needs an ending, whatever else is more urgent. A chat sink's status therefore records
-// the state in which the sink has received each step, and the next daily message lists the steps whose state differs.
+// A chat message that proposes a merge or a deployment needs an ending, whatever else is more urgent. The sink's status therefore
+// records the state in which the sink has received each step. The next daily message lists up to 8 steps whose state differs, and
+// postpones the rest. A digest gets them from addDigestSteps, which also repeats the urgent ones. A sink without digests gets them from
+// addEndings, and only for versions that it has received. The first message about a proposal is from updates.go.
 // A stepRecord holds a subject, which identifies the step and its version, and a hash of that state, which is not a Finding's state.
 
 // followUp is a step that waits for a person, or the ending of one.
@@ -88,8 +90,8 @@ func (f followUp) class() int {
 	}
 }
 
-// selectsUpdate reports whether u meets the sink's minimum severity. It takes the severity from the running image if there is no offer, as
-// during a chart's upgrade.
+// selectsUpdate reports whether u's offer removes a vulnerability of at least the sink's own minimum severity. It takes the severity
+// from the running image if there is no offer, as during a chart's upgrade.
 func (r *recipient) selectsUpdate(u *candorv1alpha1.ImageUpdate) bool {
 	if offer := imageupdate.WithLinkedOffer(u).Status.Offer(); offer != nil {
 		return r.selectsProposal(offer)
@@ -223,7 +225,8 @@ func listChanged(list []followUp, received stepRecords, hasAllRecords bool) []fo
 	})
 }
 
-// listEndings returns the changed followUps for a sink that receives no digests. They are limited to the versions that it has received.
+// listEndings returns the changed followUps, whether or not they are endings, for a sink that receives no digests. They are limited to
+// the versions that it has received.
 func (r *recipient) listEndings() []followUp {
 	announced := slices.DeleteFunc(r.listFollowUps(nil), func(f followUp) bool { return !f.isAnnounced })
 	changed := listChanged(announced, parseStepRecords(r.status.NotifiedSteps), false)
@@ -231,7 +234,7 @@ func (r *recipient) listEndings() []followUp {
 		return changed
 	}
 
-	// A proposal's own message has its link and its withdrawals, so the daily message would say the same at nearly the same time.
+	// A proposal's own message has its link and its withdrawals, so the daily message would repeat them at nearly the same time.
 	pending, _ := r.listPendingUpdates(&Plan{}) // The empty Plan discards the waits, which addUpdates schedules.
 	return slices.DeleteFunc(changed, func(f followUp) bool {
 		return slices.ContainsFunc(pending, func(u sinkformat.Update) bool { return u.UID == f.update })
