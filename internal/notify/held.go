@@ -13,7 +13,9 @@ import (
 )
 
 // While a history holds an ID that the scanner has lowered or missed, the Finding's status lacks that ID's severity, exploits and deadline.
-// This file keeps them in what the sink knows about the Finding as a whole, so that their return is no event.
+// This file keeps them in what the sink knows about the Finding as a whole, so that their return is no event. If a rescan lowers
+// a HIGH Finding to MEDIUM, the record of a chat sink or a program stays HIGH, and a return to HIGH within 7 days causes no Escalated.
+// A Finding's alert in Alertmanager follows the status instead.
 
 // maxHistoryLead is how far the time of a change in a history can be ahead of the clock, because each change takes at least a second.
 const maxHistoryLead = 5 * time.Second
@@ -67,7 +69,8 @@ func (r *recipient) wouldRepeatOnReturn(f tracked) bool {
 	return hasLost && current.isOpen() && previous.rank() >= r.minRank(f.Finding)
 }
 
-// withHeldIDs returns f as a summary counts it: open at the highest severity of the IDs that can return without an event.
+// withHeldIDs returns f as a summary counts it: open at the highest severity of its open and held IDs, which can return without an
+// event. A Finding that has ended stays as it is. f is not modified.
 func withHeldIDs(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Finding {
 	rank := history.HeldRank(f.Spec.History, now)
 	if hasOpenIDs := f.Spec.History != nil && f.Spec.History.Digest != ""; hasOpenIDs {

@@ -12,10 +12,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Each run of a Job or Workflow can have a Finding of its own, which inherits the history of an earlier run. This file works out what a
-// sink knows from those earlier runs, so that it receives a change between two runs once, and nothing for an unchanged run.
+// Any new workload, such as the next run of a Job, inherits the history of the Findings for the same image repository in its namespace.
+// This file calls those Findings earlier runs, and works out what a sink knows from them, so that no change is sent twice.
+//
+// Each planner's withoutInherited applies the result. Chat uses it only for the Findings that are not sent by ID, and then receives
+// nothing for an unchanged run. A program still receives Created and Resolved for each run. A Finding's alert ignores inheritance.
 
-// isInherited reports whether f is about a known image under a new name, such as one run of a Workflow.
+// isInherited reports whether earlier runs had all entries of f's first scan. With one new entry, f is an ordinary new Finding.
 func isInherited(f *candorv1alpha1.Finding) bool { return f.Spec.Tracking.InheritedFrom != "" }
 
 // isInheritedAndGone reports whether f is a repeated run that has ended, which fixes nothing.
@@ -39,7 +42,7 @@ func (r *recipient) withKnownState(e pendingEvent, known state) pendingEvent {
 }
 
 // inheritedState returns the part of f's state that the sink knows from earlier Findings for the same image repository. If all of them have
-// been deleted, the sink is taken to know f's whole state.
+// been deleted, the sink is taken to know f's whole state. The zero state makes f new to the sink.
 func (r *recipient) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1.Finding) state {
 	current := stateOf(&f.Status)
 	// Each Finding has its own count of recurrences and its own end of a suppression, so they must cause no event. known.status stays empty
@@ -78,7 +81,7 @@ func (r *recipient) inheritedState(f *candorv1alpha1.Finding, list []*candorv1al
 		// If f is not suppressed, the sink must receive that the suppression has ended.
 		known.status = statusSuppressed
 	case known.status == "" && isFirstRunUnannounced:
-		// The sink has missed the first run, or that run had another owner, so f is new to it.
+		// The sink knows no run, and has missed the first one or does not select the owner of some run, so f is new to it.
 		return state{}
 	case known.status == "":
 		// No earlier run is left to compare with.

@@ -12,7 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// This file decides which changes to an ID a chat sink receives at once.
+// This file decides which changes to a vulnerability or a failed check a chat sink receives at once, that is, after the notification
+// window. deadlines.go decides about deadlines. The daily message reuses changeOf, and judgeChange for the events that a sink omits.
 //
 // A scanner reaches the workloads of a cluster one by one, but a person wants to read about a vulnerability once. The decision therefore
 // has two steps. If the scanner finds a CVE in one workload today and in another tomorrow, changeOf returns NewsNew both times. judgeChange
@@ -73,15 +74,15 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 	recent := announced(newerThan(sent, history.ReturnWindow, c.now))
 	switch {
 	case key.change == sinkformat.NewsDeleted:
-		// A deletion fixes nothing, and asks nothing of the reader.
+		// A deletion fixes nothing, and needs no action.
 		return ""
 	case key.change == sinkformat.NewsFixed && known.isPresent:
-		// An all-clear would be false, because other workloads have the ID, or run an image that had it.
+		// An all-clear could be false, because other workloads have the ID, or run an image that had it, and await their next scan.
 		return ""
 	case key.change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixed
 	case key.change == sinkformat.NewsHiddenExploit && slices.Contains(known.suppressions, key.exploitHiddenBy):
-		// The sink has already been asked to review this Suppression, because of another workload.
+		// The sink has already been notified that this Suppression hides the exploit, because of another workload.
 		return ""
 	case key.change == sinkformat.NewsHiddenExploit:
 		return sinkformat.NewsHiddenExploit
@@ -97,7 +98,7 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 		return key.change
 	case gain == "" && key.deployedTime.After(known.exploitFirstSeen):
 		// A deployment has brought a known exploit into a further workload. An older deployment is no news, because the scanner has only
-		// reached it late.
+		// reached it late. deployedTime is zero for an ID that is not exploited.
 		return sinkformat.NewsSpread
 	default:
 		// The sink knows the ID from another workload, so only a gain is news.

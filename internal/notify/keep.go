@@ -13,9 +13,11 @@ import (
 )
 
 // A Finding's status has only its current and its previous state, so a second change would erase the state that a sink last received. This
-// file records that state ahead of a delivery, and records the decreases in severity, which have no delivery.
+// file records that state ahead of a delivery, and records the decreases in severity, which have no delivery. Both concern only chat
+// sinks and programs, because Alertmanager receives the current state each time.
 
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
+// The notification controller stores them before it plans. An event that is only about entries usually needs none.
 func (t Target) StatesBeforeDelivery(list []*candorv1alpha1.Finding) []FindingState {
 	rules, r := t.plannerAt(time.Time{})
 	var states []FindingState
@@ -33,6 +35,8 @@ func (t Target) StatesBeforeDelivery(list []*candorv1alpha1.Finding) []FindingSt
 // KeepNotifiedStates stores the StatesBeforeDelivery of all sinks of the policies in f's status. Doing so as part of the change to f saves
 // one write for each sink. If f's state is unchanged, only two kinds of sinks are considered: failing ones, because their next attempt can
 // be an hour away, and those that f was reassigned to, because f records only one previous owner.
+//
+// The finding controller calls it after updating f's status, and writes the result. No record is written while f has maxNotifiedStates.
 func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
 	for i := range policies {
 		for _, sink := range SinksOf(&policies[i]) {
@@ -100,8 +104,8 @@ func (r *recipient) ifChanged(f tracked, known state, entriesTime time.Time) (re
 	return record{known, entriesTime, f.record.deferral}, !isStored
 }
 
-// addDecreases records each Finding that has become less severe since the sink was last notified. Sinks are never notified of a decrease,
-// but a later increase must count as an escalation.
+// addDecreases lowers the severity in the existing record of each Finding that has become less severe. A decrease causes no event, but a
+// later increase must count as an escalation.
 func (r *recipient) addDecreases(p *Plan, list []*candorv1alpha1.Finding) {
 	// The plan already writes a record for these Findings, which includes any decrease.
 	judged := sets.New(p.judged...)

@@ -20,10 +20,10 @@ import (
 )
 
 const (
-	// maxFindings is the maximum number of Findings that one message is about.
+	// maxFindings is the maximum number of events that addEvents puts into one message.
 	maxFindings = 10000
-	// maxEvents and maxChanges limit the events and the changed entries in a message in the Webhook or CloudEvents format. A change counts
-	// once for each Finding. maxIDs limits the distinct IDs, which take more space.
+	// maxEvents and maxChanges limit the events about whole Findings and the changed entries in a Webhook or CloudEvents message. A
+	// change counts once for each Finding. maxIDs limits the distinct IDs, which take more space.
 	maxEvents, maxChanges, maxIDs = 200, 10000, 2000
 	// maxSummary is the maximum length of a Finding's summary in a message, in bytes.
 	maxSummary = 1024
@@ -99,7 +99,7 @@ func (r *recipient) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.Eve
 				e.Exploited = append(e.Exploited, v.ID)
 			}
 		}
-		// The total counts further exploits that the Finding does not list. If a listed one is too old for this event, those are too.
+		// The total includes the exploits that the Finding does not list. If a listed one is too old for this event, those are too.
 		if len(e.Exploited) == len(f.Spec.Evidence.Exploited) {
 			e.ExploitedTotal = f.Spec.Evidence.ExploitedTotal
 		}
@@ -134,10 +134,12 @@ func (r *recipient) storeSilent(p *Plan, events []pendingEvent) []pendingEvent {
 	return slices.DeleteFunc(events, pendingEvent.isSilent)
 }
 
-// addEvents puts events into as few messages as the sink's format allows.
+// addEvents puts events into as few messages as the sink's format allows. Chat uses it only for Suppressed events, and addNews for the
+// other changes that it receives at once.
 func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
 	format := sinkformat.FormatOf(r.Sink)
-	// Such a sink expects one request for each event about a whole Finding. Events about entries share a message in every format.
+	// CloudEvents and the sink of spec.webhook expect one request for each event about a whole Finding, unlike a Webhook in spec.sinks.
+	// Events about entries share a message in every format.
 	isSingle := format.IsSingle || r.Sink.Name == candorv1alpha1.WebhookSinkName
 	var batches [][]pendingEvent
 	var batch []pendingEvent
@@ -168,7 +170,8 @@ func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
 	}
 }
 
-// withEvents returns m with the events, which must not be empty. The result has KindEntries if all of them are about entries.
+// withEvents returns m with the events, which must not be empty. It replaces m's key, and its kind with KindEntries if all events are
+// about entries, or else with KindEvents.
 func (m Message) withEvents(events []pendingEvent) Message {
 	m.Kind, m.pending, m.Key = sinkformat.KindEntries, events, events[0].Key
 	m.Events = make([]sinkformat.Event, len(events))
@@ -188,7 +191,8 @@ func (m Message) withEvents(events []pendingEvent) Message {
 	return m
 }
 
-// Record marks m as delivered in the sink's status. A time that is zero in the receipt keeps its stored value.
+// Record marks m as delivered in the sink's status. A time that is zero in the receipt keeps its stored value. It is also called
+// for an empty message, which is never sent, and for a dispensable one that the sink has rejected.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.GreetingTime = cmp.Or(m.receipt.GreetingTime, status.GreetingTime)
 	status.SummaryTime = cmp.Or(m.receipt.SummaryTime, status.SummaryTime)

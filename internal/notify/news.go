@@ -22,13 +22,16 @@ type news struct {
 	events []pendingEvent
 	// coversDeadlines is true if the delivery advances the time up to which the sink was notified of deadlines.
 	coversDeadlines bool
-	// completeUntil is the time of the first change that the lines lack, because its Finding could not be read.
+	// completeUntil dates the announcements. It is now, or the time of the first change whose Finding could not be read, but at most
+	// maxStormDelay ago.
 	completeUntil time.Time
 	// wait is the time until the next check.
 	wait time.Duration
 }
 
-// dueNews compares the changes in the pending events with what the sink knows from all of its Findings.
+// dueNews compares the changes in the pending events with what the sink knows from all of its Findings. pending has only Findings that
+// are sent by ID, whose notification window has ended. judgeChange decides which changes become lines now, and the others are left to the
+// daily message. A deadline can cause a line without a pending event.
 func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
 	all := c.newSurvey(list)
 	if c.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
@@ -58,6 +61,7 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	}
 	deadlines := all.findDeadlines(delay)
 	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
+	// An ID gets no all-clear while a report has it, or a container that may have it awaits a scan. addUnrecorded marks it as present.
 	all.addUnrecorded(known, changes.allClears(known), list)
 	sent := c.announcedByID(nil)
 	// deferred has the Findings with a change that is not sent at once.
@@ -94,7 +98,8 @@ func (c chatPlanner) wantsNewIDs(e pendingEvent, notified position) bool {
 	}
 }
 
-// addNews adds one message with the lines and the events about single Findings. The Findings that no line names are only recorded.
+// addNews adds one message with n's lines and with single, the events of the Findings that are not sent by ID. Those of n's events that
+// no line names are only recorded. An empty message is not sent.
 func (c chatPlanner) addNews(p *Plan, n news, single []pendingEvent) {
 	isNamed := sets.New[types.UID]()
 	var key []string

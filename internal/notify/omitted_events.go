@@ -12,13 +12,16 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// A chat sink that lists only some events, or only Digest, receives the other changes with its digest. Each Finding with such a change gets
-// a deferral, and the digest judges it as if the sink subscribed to everything.
+// A chat sink that lists Digest but omits some of the changeEvents receives the omitted changes with its digest, which judges them as if
+// the sink subscribed to all. Its minimum severity and owners still apply. Without digests, none of this applies.
+//
+// A change to a Finding that is sent by ID stores a deferral, and becomes a line. A deadline needs no stored deferral. The other Findings
+// need none either: addOmittedEvents finds their events when the digest is due.
 
 // digestOverlap is how long before a digest a change can have happened without that digest seeing it.
 const digestOverlap = 10 * time.Minute
 
-// changeEvents lists the events about Findings that a sink receives by default.
+// changeEvents lists the events about Findings that all sinks receive by default.
 var changeEvents = []candorv1alpha1.EventType{
 	candorv1alpha1.EventCreated, candorv1alpha1.EventEscalated, candorv1alpha1.EventRecurred, candorv1alpha1.EventResolved,
 	candorv1alpha1.EventSuppressionEnded, candorv1alpha1.EventExploited, candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue,

@@ -23,6 +23,9 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// This file adds the counts of IDs and the next steps to the summary and the digest of a chat sink. Both count only the IDs that the sink
+// selects. The summary counts a held ID as open, and the digest does not.
+
 // overview is a summary or a digest in the making.
 type overview struct {
 	*sinkformat.Overview
@@ -61,8 +64,11 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 	return true
 }
 
-// setProgress turns a daily message into a digest, or leaves it empty on a quiet day. It returns false if a Finding or the reports could
-// not be read.
+// setProgress turns a daily message into a digest, or leaves it empty if isDigestNeeded finds no change and no reminder due. It returns
+// false if a Finding could not be read, or the manager is still reading the reports. The caller then retries.
+//
+// The steps are in this order: the most urgent task, the changed steps, the waiting fixes for new exploits, the ready pull requests and
+// other waiting steps while there are fewer than maxSteps, and the merged fixes that a person must deploy.
 func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) bool {
 	if c.Scanner != nil && c.Scanner.IsStarting() { // The manager is still reading the reports, so the count of scans would be too low.
 		return false
@@ -177,7 +183,7 @@ func (o *overview) progressOf(f *candorv1alpha1.Finding) *sinkformat.Progress {
 }
 
 // groupAlike groups the sink's Findings that have the same open IDs, so that one request is enough for all workloads of an image. A
-// Finding stays alone if its own dates matter.
+// Finding stays alone if its own dates matter. Findings that are not sent by ID, or are WorkloadGone or Replaced, are omitted.
 func (c chatPlanner) groupAlike(list []*candorv1alpha1.Finding, since time.Time) [][]*candorv1alpha1.Finding {
 	var groups [][]*candorv1alpha1.Finding
 	indexes := map[[2]string]int{}

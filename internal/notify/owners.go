@@ -20,6 +20,7 @@ func SelectsByOwner(sink *candorv1alpha1.Sink) bool {
 }
 
 // SelectsOwner reports whether a sink of p receives the Findings of an owner. An empty owner stands for the Findings that have none.
+// Several sinks can select one owner. OtherOwners does not include the Findings without an owner, which need Unowned.
 func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, owner string) bool {
 	switch {
 	case !SelectsByOwner(sink) || slices.Contains(sink.Owners, owner):
@@ -97,15 +98,16 @@ func (r *recipient) isReassigned(f *candorv1alpha1.Finding) bool {
 }
 
 // isNewOnlyToOwner reports whether a Finding that the sink has not received is new to it because of a change of owner. isReassigned is not
-// enough: f stores only one previous owner, which after two changes can be one that the sink selects too.
+// enough: f stores only one previous owner, which after two changes can be one that the sink selects too. If it is true, combine
+// passes f's Created event to asReassigned.
 func (r *recipient) isNewOnlyToOwner(f *candorv1alpha1.Finding) bool {
 	_, changed := ownerChange(f)
 	isOlderThanSummary := changed.After(r.summarized) && !f.Status.FirstSeenTime.After(r.summarized)
 	return isOlderThanSummary || r.isReassigned(f)
 }
 
-// asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload. A chat or
-// email sink receives only the IDs that none of its other Findings has.
+// asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload. If the
+// Finding is sent by ID, a chat sink still compares its IDs with the other Findings, and leaves the known ones to the daily message.
 func (e pendingEvent) asReassigned() pendingEvent {
 	previous, changed := ownerChange(e.source)
 	e.Reassigned, e.PreviousOwner, e.entriesSince = true, previous, time.Time{}
@@ -113,7 +115,8 @@ func (e pendingEvent) asReassigned() pendingEvent {
 	return e
 }
 
-// awaitsOwner reports whether f's owner is not known yet, because the OperatingPolicy's spec.ownerLabel was set only just now.
+// awaitsOwner reports whether f's owner is not known yet, because the OperatingPolicy's spec.ownerLabel was set only just now. That delays
+// only the summary of a sink that selects by owner, and the first alert for a ticket. Other events do not wait.
 func (r *recipient) awaitsOwner(f *candorv1alpha1.Finding) bool {
 	// An empty owner can also mean that f has none. Candor sets the severity label of an open Finding whenever it has looked for the owner,
 	// so only a missing severity label shows that it has not.

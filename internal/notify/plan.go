@@ -12,24 +12,24 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// Plan is what is due for a sink at one time.
+// Plan is what is due for a sink at one time. Building it sends and writes nothing: the notification controller does both.
 type Plan struct {
 	// Messages has no empty message.
 	Messages []Message
-	// Status is the sink's status with the changes that need no message.
+	// Status is the sink's status with the changes that need no message. Call Message.Record on it after each delivery.
 	Status candorv1alpha1.SinkStatus
 	// States holds the writes to Findings that need no message. Store them after the Messages, unless the sink is down.
 	States []FindingState
 	// KnownUpdates holds the updates to record without a message. Store them before the Status.
 	KnownUpdates []sinkformat.Update
-	// Wait is the time until the next check.
+	// Wait is the time until the next check, at most maxWait. After a failed delivery, the controller's retry delay replaces it.
 	Wait time.Duration
 
 	// judged holds the Findings whose record the plan replaces, with or without a message. addDecreases must not overwrite those records.
 	judged []types.UID
 }
 
-// add adds a message. If it has turned out to have no content, only its records are added.
+// add adds a message. If it has turned out to have no content, it is not sent, but Status and States record it as delivered.
 func (p *Plan) add(m Message) {
 	if m.IsEmpty() {
 		m.Record(&p.Status)

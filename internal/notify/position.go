@@ -11,13 +11,15 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// position is the point in a Finding's history up to which a chat sink has been notified.
+// position is the point in a Finding's history up to which a chat sink has been notified. It is computed from the Finding's record,
+// or without one, from the sink's summary. It covers one Finding only: judgeChange decides whether the sink knows an ID from another.
 type position struct {
 	// isNew is true if the sink has received nothing about the Finding, which is new or has a new owner.
 	isNew bool
-	// time is the time in the Finding's history up to which the sink has been notified.
+	// time is the time in the Finding's history up to which the sink has been notified. It is zero if isNew is true.
 	time time.Time
-	// start is the time of the sink's summary or of the Finding's last change of owner. The sink knows no ID that had left by then.
+	// start is one quietPeriod before the sink's summary or, if the sink selects by owner, the Finding's last change of owner if that is
+	// later. The sink knows no ID that had left by then.
 	start time.Time
 	// pendingExploits lists the IDs of a pending Exploited event. Earlier versions stored no time at which an ID became exploited, so only
 	// this list shows that such an exploit is news.
@@ -43,7 +45,8 @@ func (c chatPlanner) positionOfEvent(e pendingEvent) position {
 	return notified
 }
 
-// isBeforeClosing reports whether an item of f was closed after the position. What ended under a previous owner does not count.
+// isBeforeClosing reports whether an item of f was closed after the position. For a new position, each closed item counts, unless it was
+// closed under a previous owner.
 func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) bool {
 	_, reassigned := ownerChange(f)
 	if p.isNew {

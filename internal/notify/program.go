@@ -12,6 +12,7 @@ import (
 // programPlanner serves Webhook and CloudEvents sinks. A program tracks each Finding, so it receives one event for each changed Finding.
 type programPlanner struct{ *recipient }
 
+// plan adds no event about a Finding until the sink has its summary. Target.Plan adds the messages about image updates afterward.
 func (g programPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	if g.needsSummary() {
 		g.addSummary(p, list)
@@ -24,6 +25,8 @@ func (g programPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	p.checkAfterDelivery()
 }
 
+// judge returns at most one event for all of f's changes since the last delivery. An event about the state, such as Escalated, takes
+// precedence over one about entries, and carries the changed entries too. Other Findings with the same IDs make no difference.
 func (g programPlanner) judge(f tracked) verdict {
 	if excluded := g.whyNoEvents(f.Finding); excluded != noReason {
 		return verdict{reason: excluded}
@@ -57,7 +60,8 @@ func (g programPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 }
 
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
-// list. A program tracks each Finding, so it still receives Created and Resolved, and their Inherited field marks them as routine.
+// list. A program tracks each Finding, so it still receives Created and Resolved. Their Inherited field marks them as routine, but on
+// Resolved only if the workload is gone.
 func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
 	if !e.isAboutInheritedState() {
 		return e
@@ -79,6 +83,7 @@ func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.
 	return e
 }
 
+// addDigest adds a digest after each DigestInterval. Unlike chat, a program receives it on a day without changes too, unless it is empty.
 func (g programPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if !g.receivesDigests() || p.waits(g.digestDelay()) {
 		return

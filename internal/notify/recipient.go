@@ -58,13 +58,13 @@ func (r *recipient) selectsProvider(f *candorv1alpha1.Finding) bool {
 
 func (r *recipient) selectsOwner(owner string) bool { return SelectsOwner(r.Policy, &r.Sink, owner) }
 
-// isRelevant reports whether f is selected by the SignalPolicy and meets the sink's minimum severity.
+// isRelevant reports whether the sink selects f, and f meets minRank. f need not be open, and can be suppressed.
 func (r *recipient) isRelevant(f *candorv1alpha1.Finding) bool {
 	return r.selects(f) && findings.RankOf(string(f.Status.Severity)) >= r.minRank(f)
 }
 
-// minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum
-// applies.
+// minRank returns the minimum severity at which the sink is notified about f. The sink's own minimum replaces the policy's, even
+// for an exploit. Without one, the policy's applies, which its exploitedMinSeverity can lower if f has a known exploit.
 func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
 	return cmp.Or(r.sinkMinRank(), policy.MinRankFor(r.Policy, f))
 }
@@ -72,14 +72,15 @@ func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
 // sinkMinRank returns findings.Unknown if the sink has no minimum severity of its own.
 func (r *recipient) sinkMinRank() findings.Rank { return findings.RankOf(string(r.Sink.MinSeverity)) }
 
-// minExploitedRank is like minRank for a Finding with known exploits. The policy's exploitedMinSeverity can only lower its minimum.
+// minExploitedRank returns what minRank returns for any Finding with a known exploit.
 func (r *recipient) minExploitedRank() findings.Rank {
 	ordinary := policy.MinRank(r.Policy)
 	exploited := cmp.Or(findings.RankOf(string(r.Policy.Spec.ExploitedMinSeverity)), ordinary)
 	return cmp.Or(r.sinkMinRank(), min(ordinary, exploited))
 }
 
-// subscribesTo reports whether the sink receives a type of event. A sink that lists no events receives the default ones.
+// subscribesTo reports whether the sink receives a type of event. A sink that lists no events subscribes to all but EntriesFixed, and to
+// Suppressed only if it is a chat sink of a ClusterSignalPolicy. A chat sink's digest can still report the events that the sink omits.
 func (r *recipient) subscribesTo(event candorv1alpha1.EventType) bool {
 	switch {
 	case event == candorv1alpha1.EventSuppressed && !policy.IsCluster(r.Policy):

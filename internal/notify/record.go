@@ -10,7 +10,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Only this file reads and writes the values of status.notifiedStates and status.previousState:
+// Only this file encodes and decodes the values of a Finding's status.notifiedStates, and its status.previousState, which is a STATE:
 //
 //	STATE[;entries=TIME][;deferred=TIME[/TIME]]
 //
@@ -28,7 +28,8 @@ const (
 	deferralPrefix   = ";deferred="
 )
 
-// record is what a Finding stores for one sink.
+// record is what a Finding stores for one sink. A missing record is not a zero state: without one, the sink's summary can stand for the
+// Finding, whereas the zero state means that the sink has confirmed no event about it.
 type record struct {
 	// state is the last state that the sink was notified about.
 	state state
@@ -37,8 +38,8 @@ type record struct {
 	deferral    deferral
 }
 
-// deferral records that a Finding has changes for a chat sink's next daily message. A deferral that is older than the last daily message is
-// ignored, so that message need not write to any Finding.
+// deferral records that a Finding has changes for a chat sink's next daily message. recipient.track drops a deferral that is older than
+// the last daily message, so that message need not remove it from the Finding.
 type deferral struct {
 	// notified is the sink's position before these changes.
 	notified position

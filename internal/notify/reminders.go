@@ -9,22 +9,25 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// reminderIntervals is the number of digest intervals after which a chat sink receives a digest in which nothing has changed.
+// reminderIntervals is the number of digest intervals since its last summary or digest after which a chat sink receives a digest without
+// changes. That needs a concern or a step that waits for a person. Without either, the sink receives no digest until something changes.
 const reminderIntervals = 7
 
 // digestFacts is what decides whether a chat sink receives a digest.
 type digestFacts struct {
 	// hasChanges is true if a Finding, an entry or the state of a step has changed since the last digest.
 	hasChanges bool
-	// concernsHash identifies what is overdue, exploited or unscanned, and the warnings. It is empty if there is none of these.
+	// concernsHash identifies what is overdue, exploited, Stale or unscanned, the outages of exploit data, and the warnings about rejected
+	// pull requests. It is empty if there is none of these.
 	concernsHash string
 	followUps    []followUp
 }
 
-// isDigestNeeded is false on a day on which a digest would only repeat the last one, unless a reminder is due.
+// isDigestNeeded is false on a day on which a digest would only repeat the last one, unless a reminder is due. The end of a concern counts
+// as a change. setProgress calls it only when a chat sink's digest is due.
 func (c chatPlanner) isDigestNeeded(facts digestFacts) bool {
 	hasOtherConcerns := facts.concernsHash != c.status.ConcernsHash && !c.predatesReminders()
-	// An urgent follow-up is the fix for a new exploit that waits for a person, which is repeated every day.
+	// An urgent follow-up is the fix for a new exploit that waits for a person, which each digest repeats for up to 7 days.
 	isUrgent := slices.ContainsFunc(facts.followUps, func(f followUp) bool { return f.isUrgent })
 	if facts.hasChanges || hasOtherConcerns || isUrgent {
 		return true

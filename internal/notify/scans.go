@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// maxFirstScan is the longest time for which a scanner's first pass delays a summary.
+	// maxFirstScan is the longest time after waitStart for which a scanner's first pass delays a summary.
 	maxFirstScan = 2 * time.Hour
 	// maxFirstReport is the time that a scanner gets for its first report, for which it downloads its database.
 	maxFirstReport = 15 * time.Minute
@@ -37,7 +37,8 @@ type Scanner interface {
 }
 
 // firstScanDelay returns the time for which a chat sink's summary waits for a scanner's first pass. Otherwise, the backlog would be
-// announced as new, image by image.
+// announced as new, image by image. The result is the time until the next check, and zero ends the wait. It applies only once
+// summaryDelay is over, and maxSummaryDelay does not limit it. The sink receives a greeting in the meantime. Programs do not wait for it.
 func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duration {
 	if c.Scanner == nil {
 		return 0
@@ -110,8 +111,8 @@ func (c chatPlanner) listRunning() coverage.Running {
 	return running
 }
 
-// countScans counts the sink's containers. A container without a Finding has no known owner, so a sink for some owners counts the
-// namespaces in which it has Findings.
+// countScans counts the sink's containers. A container without a Finding has no known owner, so a sink for some owners counts all
+// containers of the namespaces in which it has Findings. If all reports are outdated, the result has only the time of the last one.
 func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans {
 	if c.Scanner == nil {
 		return sinkformat.Scans{}

@@ -16,7 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// SinksOf returns a SignalPolicy's sinks, including the sink defined by spec.webhook. The caller must not modify them.
+// SinksOf returns a SignalPolicy's sinks, including the sink defined by spec.webhook. The caller must not modify them. A policy
+// that is being deleted has none. Throughout this file, the policy can also stand for a ClusterSignalPolicy.
 func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	if !p.DeletionTimestamp.IsZero() {
 		return nil
@@ -28,7 +29,7 @@ func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	return sinks
 }
 
-// StatusOf returns a copy of a sink's status.
+// StatusOf returns a copy of a sink's status, or an initial status if the policy stores none.
 func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkStatus {
 	for i := range p.Status.Sinks {
 		if p.Status.Sinks[i].Name == sink {
@@ -129,7 +130,8 @@ var reasonsByPriority = []string{
 // maxNamedSinks is the maximum number of sinks that the Notifying condition names.
 const maxNamedSinks = 9
 
-// NotifyingCondition summarizes the conditions of a SignalPolicy's sinks.
+// NotifyingCondition summarizes the conditions of a SignalPolicy's sinks. It takes the first of reasonsByPriority that any sink has, with
+// the status of that Ready condition, and names only the sinks with that reason. One failing sink thus makes the condition False.
 func NotifyingCondition(sinks []candorv1alpha1.SinkStatus) metav1.Condition {
 	for _, reason := range reasonsByPriority {
 		var messages []string
