@@ -36,7 +36,8 @@ type Trigger struct {
 	HasFix             bool
 }
 
-// Name returns a text that identifies the Action, such as "rebuild for CVE-2024-3094 xz 5.6.2".
+// Name returns a text that identifies a rebuild or a mitigation, such as "rebuild for CVE-2024-3094 xz 5.6.2". It does not apply to the
+// step of an update.
 func (t Trigger) Name() string {
 	prefix := "mitigate"
 	if t.HasFix {
@@ -57,8 +58,12 @@ func triggerOf(d *Detail) Trigger {
 	return t
 }
 
-// ListActions groups the Tasks for the open vulnerabilities in details, and keeps their order. The details of a container must be adjacent.
-// updateOf returns nil if the image has no ImageUpdate. isIdle reports whether a Finding's workload has no Pods.
+// ListActions returns the things to do for the pages and for `kubectl candor preview`, in the order of nextstep.CompareTasks.
+// nextstep.Update.KindFor assigns each vulnerability to the first of these that applies: the update's step if that is its remedy, a
+// rebuild if it has a fix, or a mitigation if it is exploited. Any other vulnerability is in no Action.
+//
+// details must hold only open vulnerabilities, and those of a container must be adjacent. updateOf returns nil if the image has no
+// ImageUpdate. isIdle reports whether a Finding's workload has no Pods.
 func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, isIdle func(*candorv1alpha1.Finding) bool, now time.Time) []*Action {
 	var actions []*Action
 	byTrigger := map[Trigger]*Action{}

@@ -13,7 +13,8 @@ import (
 // maxTitleBytes is the maximum length of a vulnerability's title.
 const maxTitleBytes = 300
 
-// Advisory says what a vulnerability is. Title and Score are empty if no report has them.
+// Advisory describes a vulnerability. Title is the first title in the reports, and Score the highest score. Both are empty if no report
+// has them. URL is derived from the ID, and is empty for an ID of an unknown database.
 type Advisory struct {
 	ID    string  `json:"id"`
 	Title string  `json:"title,omitempty"`
@@ -21,7 +22,7 @@ type Advisory struct {
 	URL   string  `json:"url,omitempty"`
 }
 
-// Advisory returns what the reports say about an ID.
+// Advisory returns the description of an ID, which must be spelled as in the reports.
 func (s *Search) Advisory(id string) Advisory {
 	a := s.inventory.advisories[id]
 	a.ID, a.URL = id, findings.AdvisoryURL(id)
@@ -53,7 +54,9 @@ type Match struct {
 	IsExploited bool     `json:"exploited,omitempty"`
 }
 
-// ListMatches returns a Match for each ID in the sorted occurrences, exploited and most severe first, and their Tally.
+// ListMatches summarizes the result of a search with one Match for each ID, and a Tally. The occurrences of a container must be
+// adjacent. Suppressed and last known ones count too. Exploited IDs come first, and then severity and score decide. Fixes and deadlines
+// do not.
 func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
 	matches := []Match{}
 	positions := map[string]int{}

@@ -47,11 +47,12 @@ func (c ContainerCoverage) Workload() string { return c.Kind + "/" + c.Name }
 // to mean that they are safe.
 type Basis struct {
 	Containers []ContainerCoverage
-	// Unknown lists the reasons why Containers is incomplete.
+	// Unknown lists the reasons why Containers is incomplete. It does not cover single containers that have CauseUnknown.
 	Unknown []string
-	// Unselected lists the namespaces that have running containers and no policy for a vulnerability scanner.
+	// Unselected lists the namespaces that have containers, but neither a policy for a vulnerability scanner nor an open Finding from
+	// one. It is empty if the user cannot list the policies.
 	Unselected []string
-	// Skipped lists the platform's namespaces that are left out because no scanner reports there.
+	// Skipped lists the platform's namespaces that Containers omits because no scanner reports there.
 	Skipped []string
 	// Stalled lists the signs that the manager is not running.
 	Stalled []string
@@ -72,7 +73,9 @@ type BasisInput struct {
 	Ownership        Ownership
 }
 
-// Basis returns the basis of all answers from s and the BasisInput.
+// Basis computes the coverage from the Pods and reports in s, with the manager's coverage.Checker. Containers includes those that
+// CronJobs are going to start. For an unread scanner, the Findings decide instead. If s.UnknownCoverage is set, only Unknown, Stalled
+// and Stale are filled.
 func (s *Search) Basis(ctx context.Context, in BasisInput) (Basis, error) {
 	var b Basis
 	containers, err := s.inventory.checkCoverage(ctx, in.Findings, s.Scanners, in.Now)
@@ -158,7 +161,7 @@ func (s *Search) considerUnreadReports(
 			return result
 		}
 
-		// A container without a Finding is either clean or not scanned, and only the report could tell which.
+		// A container without a Finding is either clean or not scanned, and only the report could show which.
 		result.Cause, result.Remedy = CauseUnknown, s.Scanners.describeUnreadProvider(name)
 		if f := open[c.Identity(name)]; f != nil {
 			result.Remedy = f.Spec.ObservedReason + s.Scanners.fetchRemedy()
@@ -236,7 +239,7 @@ func (b Basis) Running() coverage.Running {
 	return running
 }
 
-// IsComplete reports whether all containers are known to be covered.
+// IsComplete reports whether all containers outside the Skipped namespaces are known to be covered. It ignores Stale and Stalled.
 func (b Basis) IsComplete() bool { return len(b.Unknown) == 0 && len(b.Unscanned()) == 0 }
 
 // String returns a text such as "142 of 150 containers are scanned."

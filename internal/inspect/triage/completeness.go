@@ -15,10 +15,11 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// Completeness describes how far back the records of some Findings reach, and what Candor has deleted since. The zero value stands for no
-// Findings.
+// Completeness describes how far back the records of some Findings reach, and what Candor has deleted since. The overview page and the
+// exports use it to warn about the period that they show. It is unrelated to coverage, which Basis describes. The zero value stands for
+// no Findings.
 type Completeness struct {
-	// Start is the time of the oldest record, but not earlier than the histories are kept.
+	// Start is the earliest start of any history, but not earlier than the histories are kept. Other Findings can have shorter histories.
 	Start time.Time
 	// ExpiredUntil is the time before which Findings that have ended may have been deleted because of their age.
 	ExpiredUntil time.Time
@@ -29,7 +30,8 @@ type Completeness struct {
 // Losses maps names to the time up to which their records are incomplete.
 type Losses map[string]time.Time
 
-// AddNamespaceOf adds what f shows about the other Findings in its namespace. name names that namespace.
+// AddNamespaceOf adds the deletions that f's status records for its namespace, because a deleted Finding leaves no record of its own.
+// name is the namespace's key in Evicted.
 func (c *Completeness) AddNamespaceOf(f *candorv1alpha1.Finding, name string, now time.Time) {
 	if expired := history.ExpiredUntil(&f.Status, now); expired.After(c.ExpiredUntil) {
 		c.ExpiredUntil = expired
@@ -39,7 +41,7 @@ func (c *Completeness) AddNamespaceOf(f *candorv1alpha1.Finding, name string, no
 	}
 }
 
-// AddFinding adds the history of f. name names f.
+// AddFinding adds the start of f's history, and any truncation of that history or of status.deadlines. name is f's key in Truncated.
 func (c *Completeness) AddFinding(f *candorv1alpha1.Finding, name string, now time.Time) {
 	c.Truncated.add(name, history.TruncatedUntil(f.Spec.History))
 	c.Truncated.add(name, deadline.TruncatedUntil(f))

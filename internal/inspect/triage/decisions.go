@@ -34,7 +34,8 @@ type Decision struct {
 	EndsWithFix bool `json:"-"`
 }
 
-// ListDecisions returns the rules that suppress each of a Finding's vulnerabilities, and the reasons why the result may be incomplete.
+// ListDecisions returns every active rule that suppresses each of a Finding's selected entries, and the reasons why the result may be
+// incomplete. It matches the readable rules itself, so the result can be ahead of the manager. For past times, see addDecisions.
 func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) ([]Decision, []string, error) {
 	if !HasPackages(f) {
 		return nil, nil, fmt.Errorf(
@@ -106,12 +107,16 @@ type assessed struct {
 type assessment struct {
 	// rule is the most cautious of the workloads' Suppressions. It is nil if there are none.
 	rule *suppression.Rule
-	// isOpen is true if no rule suppresses the vulnerability in one of the workloads.
+	// isOpen is true if at least one workload has the entry without any rule that suppresses it. A VEXSource counts as such a rule.
 	isOpen bool
 }
 
-// Assess converts the Suppressions and ClusterSuppressions of the open Findings to VEX. It also returns the reasons why the result may be
-// incomplete. A statement is about an image wherever it runs, so not_affected requires that all of the findings agree.
+// Assess converts the Suppressions and ClusterSuppressions of the open Findings to VEX, with one statement for each ID, package and
+// image. It also returns the reasons why the result may be incomplete. A Finding without a report contributes nothing.
+//
+// A statement is about an image wherever it runs. It is affected if the rule of any workload is exported as affected. not_affected is
+// omitted with a warning if another workload leaves the entry unsuppressed. Only the Findings in list that select the entry are
+// compared.
 func (p *Planner) Assess(ctx context.Context, list []candorv1alpha1.Finding) ([]vex.Assessment, []string, error) {
 	combined, warnings := map[assessed]assessment{}, []string{}
 	for i := range list {

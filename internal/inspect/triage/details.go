@@ -21,12 +21,13 @@ import (
 type Detail struct {
 	ID string
 	*Record
-	// Entries has an element for each affected package. It is empty if neither a report nor the Finding's evidence lists the ID.
+	// Entries has an element for each affected package, even a suppressed or unselected one, which SelectedEntries omits. It is empty for
+	// a closed ID of an open Finding, and if the ID is missing from the source that readEntries uses.
 	Entries []findings.Entry
 	// Image is the image that the Finding's container runs now, or ran last.
 	Image *ScannedImage
-	// Decisions holds the rules that suppressed the ID at the time that the Record describes, or when the ID was closed. They have no
-	// packages. Deleted rules are missing.
+	// Decisions holds the rules that suppressed the ID at the time that the Record describes, or when the ID was closed. They have no IDs
+	// or packages. addDecisions infers them from the rules that still exist, so a suppressed ID can have none.
 	Decisions []Decision
 }
 
@@ -48,7 +49,8 @@ func imageOfReport(r *findings.Report) *ScannedImage {
 	return &ScannedImage{Artifact: r.Artifact, Name: formatImage(r.Artifact), EndOfLifeOS: r.EndOfLifeOS, ScanTime: r.Updated}
 }
 
-// readEntries returns f's entries and image from its reports, or else from f itself.
+// readEntries returns f's entries and image from its current reports if f is an open Finding of a scanner and has a usable report.
+// Otherwise it returns those in f's evidence, which has only the first entries.
 func (p *Planner) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, *ScannedImage, error) {
 	if reportType := reportTypeOf(f); verify.IsOpen(outcomeOf(f)) && HasPackages(f) && p.Search.inventory.reads(reportType.Provider) {
 		view, err := p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f))
@@ -70,8 +72,8 @@ func (p *Planner) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([
 	return listStoredEntries(f), imageOfReport(&stored), nil
 }
 
-// ListAllDetails returns the Details of each Finding that has any, sorted by container. The order does not depend on how a history groups
-// its IDs.
+// ListAllDetails returns the Details of each Finding that has any, sorted by container, and within a Finding by CompareRecords and ID.
+// recordsOf alone selects the IDs and their states. Reports add only packages and the image, and never an ID.
 func (p *Planner) ListAllDetails(
 	ctx context.Context, list []candorv1alpha1.Finding, recordsOf func(*candorv1alpha1.Finding) []*Record,
 ) ([][]*Detail, error) {
@@ -123,8 +125,8 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		first := len(details)
 		for _, id := range r.IDs {
 			d := Detail{ID: id, Record: r, Image: image}
-			// The entries of an open Finding describe the present, so they say nothing about its closed IDs. A Finding that is not open keeps its
-			// last evidence, which does describe them.
+			// The entries of an open Finding describe the present, so they do not apply to its closed IDs. A Finding that is not open keeps
+			// its last evidence, which describes the IDs that it had last.
 			if r.Outcome == "" || !isOpen {
 				d.Entries = byID[history.Key(id)]
 			}

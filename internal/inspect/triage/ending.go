@@ -18,13 +18,13 @@ import (
 // Fix lists the IDs of a Finding that one scan has proven to be gone.
 type Fix struct {
 	Time metav1.Time `json:"time"`
-	// IDs starts with the exploited IDs, followed by the most severe.
+	// IDs starts with those that the Finding's evidence still lists as exploited, followed by the most severe.
 	IDs []string `json:"ids"`
 	// FixedBy is the image that brought the fix. It is empty if the report named none, or if an earlier version recorded the fix.
 	FixedBy string `json:"fixedBy,omitempty"`
 }
 
-// LastFix returns the latest fix of IDs that have not returned since, or nil.
+// LastFix returns the latest fix of IDs that are not open again, or nil. The Finding can still be open because of other IDs.
 func LastFix(f *candorv1alpha1.Finding) *Fix {
 	fixed := listFixedItems(f)
 	if len(fixed) == 0 {
@@ -70,7 +70,8 @@ type Ending struct {
 	Message string `json:"message"`
 }
 
-// EndingOf returns nil for a Finding that is open, stale or out of policy.
+// EndingOf returns the Ending of a Finding that is Resolved, WorkloadGone or Replaced, and nil for one that is open, stale or out of
+// policy. Only Resolved counts as fixed. Its time and image are those of LastFix, unless other IDs were closed later without a fix.
 func EndingOf(f *candorv1alpha1.Finding) *Ending {
 	e := &Ending{Outcome: outcomeOf(f)}
 	when := ""

@@ -31,8 +31,9 @@ type RuleSet struct {
 	created map[[3]string]time.Time
 }
 
-// NewRuleSet returns a RuleSet without labels. It takes expiration times from the status of the resources, because the status reflects the
-// maximum age in the OperatingPolicy, which most users cannot read.
+// NewRuleSet returns a RuleSet without labels. It takes expiration times from the status of the resources, because the status reflects
+// the maximum age in the OperatingPolicy, which most users cannot read. A status for an earlier generation is ignored. NewRuleSet
+// modifies the specs in resources.
 func NewRuleSet(resources suppression.Resources) RuleSet {
 	created := map[[3]string]time.Time{}
 	useStatus := func(generation int64, spec *candorv1alpha1.SuppressionSpec, status candorv1alpha1.SuppressionStatus) {
@@ -90,14 +91,15 @@ type Exception struct {
 	Name      string `json:"name"`
 	// Covers describes the selectors. It is empty if the user cannot read the resource.
 	Covers []string `json:"covers"`
-	// Findings counts only the open Findings that were passed to ListExceptions.
+	// Findings counts the open Findings, among those passed to ListExceptions, that the rule suppresses in whole or in part.
 	Findings       int                                `json:"findings"`
 	CreationTime   time.Time                          `json:"creationTime,omitzero"`
 	ExpirationTime time.Time                          `json:"expirationTime,omitzero"`
 	Category       candorv1alpha1.SuppressionCategory `json:"category,omitempty"`
 	Justification  candorv1alpha1.Justification       `json:"justification,omitempty"`
 	Reason         string                             `json:"reason,omitempty"`
-	// Exploited lists the hidden IDs that have known exploits. An ID that several exceptions hide is listed for one of them.
+	// Exploited lists the hidden IDs that have known exploits. If several rules hide an ID in a Finding, only the one that the Finding's
+	// evidence names gets it.
 	Exploited []string `json:"exploited,omitempty"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
@@ -124,8 +126,9 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 	return append(unreadable, e), true
 }
 
-// ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty. It adds the rules that the user
-// cannot read but that the findings name.
+// ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty, even those that suppress nothing. It
+// adds the cluster-scoped rules that the user cannot read but that the findings name. It reads no reports: a rule for single entries
+// counts for a Finding only after the manager has recorded it in evidence.suppressedBy.
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
 	rules := s.inAny(namespaces)
 	exceptions, positions := []Exception{}, map[[3]string]int{}

@@ -26,7 +26,7 @@ type ReportLister interface {
 	ListReports(ctx context.Context, t findings.ReportType, namespace string, selector labels.Selector, token string) (*unstructured.UnstructuredList, error)
 }
 
-// NeedsRevisions reports whether the caller must add the Pods and revisions of f's namespace to the Planner's Search before it calls
+// NeedsRevisions reports whether the Planner's Search must have the Pods and revisions of f's namespace before a call of
 // CompleteFailures. They show which workload a message about a Pod or a revision belongs to. A cluster-scoped resource has neither.
 func NeedsRevisions(f *candorv1alpha1.Finding) bool {
 	t := reportTypeOf(f)
@@ -34,8 +34,12 @@ func NeedsRevisions(f *candorv1alpha1.Finding) bool {
 	return hasMessagesPerResource && !t.IsClusterScoped()
 }
 
-// CompleteFailures adds the scanner's current messages and its remediations to the plan for f. A Finding stores no remediation, and only
-// the start of one message from the time of its last change. If the reports cannot be read, CompleteFailures adds a warning instead.
+// CompleteFailures adds the scanner's current messages and its remediations to the plan for f, for `kubectl candor fix` and the page of
+// a Finding. A Finding stores no remediation, and only the start of one message from the time of its last change. If the reports cannot
+// be read, CompleteFailures adds a warning instead.
+//
+// It applies only to failed checks, and never adds or removes a Failure. A Failure gets the current messages if there are any.
+// Otherwise it keeps its stored message, or gets the check's title if it has none.
 func (p *Planner) CompleteFailures(ctx context.Context, plan *FindingPlan, f *candorv1alpha1.Finding, lister ReportLister) {
 	t := reportTypeOf(f)
 	if len(plan.Failures) == 0 || t.Class != findings.ClassCheck {
@@ -129,7 +133,8 @@ func (c *checkReports) add(ctx context.Context, object *unstructured.Unstructure
 		}
 	}
 
-	// The second result describes invalid items. It is not needed, because the affected reports are marked as partial.
+	// The second result describes invalid items, and is ignored. Nothing in this file checks whether a report is partial, so a failure
+	// that is only in an invalid item counts as not reported.
 	reports, _ := c.reportType.Read(object)
 	reports = slices.DeleteFunc(reports, func(r findings.Report) bool { return !c.isOwn(ctx, r.Subject) })
 	for _, report := range reports {
@@ -161,7 +166,8 @@ func refOf(subject findings.Subject) reader.Ref {
 	return reader.Ref{Kind: subject.Kind, Name: subject.Name}
 }
 
-// addMessages gives each failure the messages about one resource. A tool repeats them for each revision and Pod, with other paths.
+// addMessages gives each failure the messages about one resource: the first in the order of sortByRelevance that fails the check. A
+// tool repeats them for each revision and Pod, with other paths. If that resource has no texts, setMessages keeps the stored message.
 func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
 	// These exceptions are those of a tool such as Kyverno, not Candor's rules. If a tool exempts the workload from a check, the failures of
 	// its revisions do not count either.

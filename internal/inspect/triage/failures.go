@@ -27,17 +27,19 @@ const (
 const secretRemediation = "Revoke the secret, because everyone who can pull the image can read it. " +
 	"Then rebuild the image without it. For a test key or another publisher's image, create a Suppression instead."
 
-// Failure is a failed check, an exposed secret or an error in a configuration.
+// Failure is a failed check, an exposed secret or an error in a configuration. Planner.Plan lists the Failures from the Finding alone.
+// For checks, CompleteFailures then adds the current Messages, Resource, IsLastKnown and Remediation from the reports.
 type Failure struct {
 	ID       string `json:"id"`
 	Severity string `json:"severity"`
 	// File is the file in the image that contains a secret.
 	File string `json:"file,omitempty"`
-	// Messages describes what fails, such as one text for each container. Without a current report, it has the message that the Finding
-	// stores, or else the check's title. Message is the first of them.
+	// Messages describes what fails, such as one text for each container. Without current messages, it has the message that the Finding
+	// stores, or else the check's title if a report has one. Message is the first of them.
 	Messages []string `json:"messages,omitempty"`
 	Message  string   `json:"message,omitempty"`
-	// Resource is KIND/NAME of the Pod or earlier revision that fails a check, if the workload's current template does not.
+	// Resource is KIND/NAME of the Pod or earlier revision that fails a check, if no report shows that the workload's current template
+	// does.
 	Resource string `json:"resource,omitempty"`
 	// IsLastKnown is true if the current reports were read, and do not confirm the failure.
 	IsLastKnown bool        `json:"lastKnown,omitempty"`
@@ -61,14 +63,16 @@ func (f *Failure) setMessages(texts ...string) {
 	}
 }
 
-// HasFailures reports whether a Finding has entries other than vulnerable packages and missing scans.
+// HasFailures reports whether a Finding has entries other than vulnerable packages and missing scans. It is false for a signal from the
+// webhook, which has no reports. It does not check whether the Finding is open.
 func HasFailures(f *candorv1alpha1.Finding) bool {
 	t := reportTypeOf(f)
 	hasReports := t.Provider != "" && t.Provider != coverage.Provider
 	return hasReports && t.Class != findings.ClassVulnerability && f.Spec.Evidence != nil
 }
 
-// listFailures returns f's open, unsuppressed entries, most severe first. The history has the IDs that the evidence omits.
+// listFailures returns f's unsuppressed entries that are open, or were when f became stale, most severe first. The history has the IDs
+// that the evidence omits. Those have no message or file.
 func (p *Planner) listFailures(f *candorv1alpha1.Finding) []Failure {
 	stored := decide.ListedEntries(&f.Spec)
 	byID := entryIndex{}

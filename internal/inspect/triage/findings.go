@@ -40,7 +40,9 @@ func RankFindings(findings []candorv1alpha1.Finding, running coverage.Running, n
 	return problems
 }
 
-// CompareUrgency puts the most urgent open Problem first. The others follow, starting with the one that changed last.
+// CompareUrgency puts the open, unsuppressed Problems first, in the order of urgency.Group.Compare: idle workloads come last among
+// them, and otherwise the most urgent entry decides. Suppressed, stale and ended Problems follow together, starting with the one that
+// changed last.
 func CompareUrgency(a, b *Problem) int {
 	isOpenA, isOpenB := a.State() == candorv1alpha1.FindingOpen, b.State() == candorv1alpha1.FindingOpen
 	if isOpenA && isOpenB {
@@ -55,7 +57,8 @@ func CompareUrgency(a, b *Problem) int {
 // Resource returns the Finding that represents the Problem.
 func (p *Problem) Resource() *candorv1alpha1.Finding { return p.finding }
 
-// State returns the state of the Problem's Finding, even if Candor has not written the status yet.
+// State returns the state of the Problem's Finding, even if Candor has not written the status yet. It is Suppressed only if the
+// Suppressed condition of an open Finding is true, which does depend on the status.
 func (p *Problem) State() candorv1alpha1.FindingState {
 	switch outcome := outcomeOf(p.finding); {
 	case !verify.IsOpen(outcome):

@@ -48,7 +48,8 @@ func (i *Image) Notes() []string {
 	return notes
 }
 
-// Rebuild is the effect of rebuilding an image.
+// Rebuild is the effect of rebuilding an image. It is computed from the fixed versions that the scanner names. No newer image is
+// scanned.
 type Rebuild struct {
 	// Removed counts the vulnerabilities that have a fix in all of their packages, and Remaining counts the others.
 	Removed   Removed `json:"removed"`
@@ -86,7 +87,9 @@ type imageUse struct {
 	details []*Detail
 }
 
-// ListImages groups open vulnerabilities by image, in the order of CompareImages. The details must be sorted by container.
+// ListImages groups vulnerabilities by the image's digest, or by its name if it has none, in the order of CompareImages. It filters
+// nothing: details must hold only open or last known, unsuppressed vulnerabilities, sorted by container. During a rollout, a container
+// counts for each of its images.
 func ListImages(details []*Detail, now time.Time) []*Image {
 	byKey := map[string][]imageUse{}
 	for ofFinding := range SplitByFinding(details) {
@@ -103,7 +106,8 @@ func ListImages(details []*Detail, now time.Time) []*Image {
 	return images
 }
 
-// CompareImages puts the most urgent image first.
+// CompareImages puts the image with the most urgent vulnerability first, not the one whose rebuild removes the most. Unlike in `kubectl
+// candor top`, idle workloads do not come last, and an ID is fixable only if all of its packages have a fix.
 func CompareImages(a, b *Image) int {
 	return cmp.Or(a.urgency.Compare(b.urgency), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
 }
@@ -202,7 +206,8 @@ func (i *Image) addContainer(use imageUse) {
 	}
 }
 
-// lacksAnyFix reports whether one of the affected packages has no fix. If the packages are unknown, the Record decides.
+// lacksAnyFix reports whether one of the affected packages has no fix, even a suppressed one. If the packages are unknown, the Record
+// decides.
 func (d *Detail) lacksAnyFix() bool {
 	for i := range d.Entries {
 		if d.Entries[i].Fixed == "" {

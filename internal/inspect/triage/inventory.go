@@ -35,7 +35,8 @@ type providerNamespace struct{ provider, namespace string }
 // imageKey identifies one provider's reports about an image.
 type imageKey struct{ provider, digest string }
 
-// inventory implements coverage.Cluster with resources that were listed in advance.
+// inventory implements coverage.Cluster with resources that were listed in advance, so that packages reader and coverage, which have
+// the rules, judge reports as they do in the manager. It makes no requests. Search.Add fills it, with the code in parts.go.
 type inventory struct {
 	// types holds the SearchedReportTypes, and those that were fetched.
 	types   findings.ReportTypes
@@ -66,7 +67,7 @@ type inventory struct {
 	checkedViews map[findings.Identity]*reader.View
 	// views maps any other findings.Identity to the *reader.View that read has returned for it.
 	views sync.Map
-	// skipped holds the namespaces that checkCoverage has left out.
+	// skipped holds the namespaces that checkCoverage has omitted.
 	skipped sets.Set[string]
 }
 
@@ -177,8 +178,9 @@ func (c *inventory) templateImage(id findings.Identity) string {
 	return images[i]
 }
 
-// checkCoverage returns the containers that run or are planned. The first call fills the caches, so it must follow the last Add, and must
-// not be concurrent with other calls.
+// checkCoverage returns the containers that run or are planned, outside the skipped namespaces, each with its Cause. The first call
+// fills the caches, so it must follow the last Add, and must not be concurrent with other calls. Later calls return the same result and
+// ignore their arguments.
 func (c *inventory) checkCoverage(
 	ctx context.Context, list []candorv1alpha1.Finding, scanners Scanners, now time.Time,
 ) ([]coverage.Container, error) {
@@ -218,8 +220,8 @@ func (c *inventory) hasReportsOf(provider string) bool {
 	return false
 }
 
-// findSkipped returns the platform's namespaces, such as kube-system, that no scanner reports on. Coverage omits them. If all Pods are in
-// such namespaces, the user has asked for those, so none is skipped.
+// findSkipped returns the platform's namespaces, such as kube-system, that have neither a scanner's report nor an open Finding about a
+// scan. Coverage omits them. If all Pods are in the platform's namespaces, the user has selected those, so none is skipped.
 func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding, scanners findings.ReportTypes) sets.Set[string] {
 	skipped, hasOthers := sets.New[string](), false
 	for i := range pods {
@@ -272,7 +274,7 @@ func (*inventory) PodLifetime(context.Context, string, string) (reader.Lifetime,
 	return reader.Lifetime{}, nil
 }
 
-// Exists implements reader.Cluster. A DaemonSet or StatefulSet is known only through its pods.
+// Exists implements reader.Cluster. It finds a workload only if that directly controls a Pod, as a DaemonSet or StatefulSet does.
 func (c *inventory) Exists(_ context.Context, namespace string, workload reader.Ref) (bool, error) {
 	for resource := range c.pods {
 		if resource.namespace == namespace && reader.ControllerOf(c.pods[resource]) == workload {

@@ -52,8 +52,13 @@ var newsOrder = []candorv1alpha1.Change{
 
 func isNews(c candorv1alpha1.Change) bool { return slices.Contains(newsOrder, c) }
 
-// ListNews returns the changes to open, unsuppressed IDs at or after since, by urgency without deadlines. The warnings
-// explain why the result may be incomplete.
+// ListNews returns the rows of `kubectl candor new`: the changes to open, unsuppressed IDs at or after since, by urgency without
+// deadlines. It reads only the histories of open Findings, so stale Findings and fixed IDs have no rows. The warnings explain why the
+// result may be incomplete.
+//
+// In each Finding, an ID has at most one change, which history.Item.ChangeSince selects. An ID that appeared and escalated in the
+// period is New, and FixAvailable applies only if there is no other change. Escalated refers only to the severity, so an old ID that
+// has become exploited gets no row.
 func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warnings []string) {
 	list = slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool {
 		return !verify.IsOpen(outcomeOf(&f)) || meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)

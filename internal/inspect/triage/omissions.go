@@ -12,7 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// DescribeOmissions returns one warning about status.omitted in all of the policies, or nil if nothing is omitted.
+// DescribeOmissions returns one warning if any policy's status.omitted counts reported problems that are in no Finding, and otherwise
+// nil. The warning has the counts and packages of the first such policy, and only the number of the other policies.
 func DescribeOmissions(policies []candorv1alpha1.SignalPolicy) []string {
 	affected := slices.DeleteFunc(slices.Clone(policies), func(p candorv1alpha1.SignalPolicy) bool { return len(p.Status.Omitted) == 0 })
 	if len(affected) == 0 {

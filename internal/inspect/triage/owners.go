@@ -22,7 +22,7 @@ const NoOwner = "_none"
 
 // Ownership holds what is needed to find the owner of a workload that has no Finding.
 type Ownership struct {
-	// Label is the OperatingPolicy's spec.ownerLabel. It is empty if the user cannot read it.
+	// Label is the OperatingPolicy's spec.ownerLabel. It is empty if it is not set, or if the user cannot read it.
 	Label string
 	// Namespaces holds the labels of the namespaces that the user can read.
 	Namespaces map[string]labels.Set
@@ -60,7 +60,7 @@ type Owners struct {
 	podValues map[key][]string
 }
 
-// Owners returns the owners that the Findings record, and for other workloads those that their labels name.
+// Owners returns the owners that the open and stale Findings record, and for other workloads those that their labels name.
 func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owners {
 	o := Owners{ownership, map[key]Owner{}, s.inventory.labels, s.inventory.listPodValues(ownership.Label)}
 	for i := range list {
@@ -90,11 +90,13 @@ func (c *inventory) listPodValues(label string) map[key][]string {
 	return values
 }
 
-// Of returns the owner of a workload, which is given as KIND/NAME.
+// Of returns the owner of a workload, which is given as KIND/NAME. The first of these applies: an open or stale Finding, even one
+// without an owner, the workload's label, its Pods' label, and its namespace's label. If the Pods differ, the first value in
+// alphabetical order applies. The result is NoOwner if none has the label, and empty if that is unknown.
 func (o Owners) Of(namespace, workload string) Owner {
 	kind, name, _ := strings.Cut(workload, "/")
 	resource := key{namespace, reader.Ref{Kind: kind, Name: name}}
-	// The owner in a Finding comes first. Without the name of the label, the owner of any other workload is unknown.
+	// Without the name of the label, the owner of a workload that has no Finding is unknown.
 	if owner := o.recorded[resource]; owner != "" || o.Label == "" {
 		return owner
 	}
@@ -135,7 +137,7 @@ func ListShares(containers map[string]int) []Share {
 	return shares
 }
 
-// OfOwner returns the part of b that may belong to an owner. If owner is empty, that is all of it.
+// OfOwner returns b with only the Containers and Stale Findings that may belong to an owner. If owner is empty, those are all of them.
 func (b Basis) OfOwner(owner string) Basis {
 	if owner != "" {
 		b.Containers = slices.DeleteFunc(slices.Clone(b.Containers), func(c ContainerCoverage) bool { return !c.Owner.MayBe(owner) })
@@ -144,7 +146,8 @@ func (b Basis) OfOwner(owner string) Basis {
 	return b
 }
 
-// MedianFixTime returns the median time to fix an ID of any severity in a Window. The boolean is false if no ID was fixed.
+// MedianFixTime returns the median Record.TimeToFix of the unsuppressed IDs of any severity that were fixed in a Window. The boolean is
+// false if there are none.
 func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
 	timer := newFixTimer(0)
 	for _, r := range records {

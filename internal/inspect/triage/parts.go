@@ -21,10 +21,12 @@ import (
 	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 )
 
-// Part holds what a Search needs from one resource. It never changes, so several Searches can share it.
+// Part holds what a Search needs from one workload, Pod or report. It applies no policy or rule. It never changes after ShareEntries,
+// so several Searches can share it.
 type Part interface{ addTo(*Search) }
 
-// Add adds a Part.
+// Add adds a Part to the inventory. Set s.Keep first, because Add applies it to the entries of a report. Adding a Part again does not
+// replace it.
 func (s *Search) Add(p Part) { p.addTo(s) }
 
 type objectPart struct {
@@ -80,7 +82,7 @@ func NewObjectPart(resource *unstructured.Unstructured) Part {
 	return p
 }
 
-// canBeWorkload is false for a revision. reader.ObjectKinds lists the kinds that are revisions if they have an owner.
+// canBeWorkload is false for a revision: a Deployment, ReplicaSet, ReplicationController or Job (reader.ObjectKinds) that has an owner.
 func (p *objectPart) canBeWorkload() bool {
 	return p.object.Owner == (reader.Ref{}) || !slices.Contains(reader.ObjectKinds, p.object.Kind)
 }

@@ -14,14 +14,16 @@ import (
 )
 
 const (
-	// maxRuleDelay is how long the manager can take to apply a new Suppression.
+	// maxRuleDelay is the longest time that the manager is assumed to take to apply a new Suppression.
 	maxRuleDelay = time.Hour
-	// maxDowntime is how long a history can still show the effect of an expired Suppression, because the manager was down.
+	// maxDowntime is how long a history is assumed to show the effect of an expired Suppression at most, because the manager was down.
 	maxDowntime = 3 * 24 * time.Hour
 )
 
 // addDecisions sets the Decisions in the details of a suppressed Record. A history records when an ID was suppressed, but not by which
-// rule, so the rules that still exist are matched again.
+// rule, so the rules that still exist are matched again. The result only explains a suppression on the pages and in the exports, and
+// never changes whether an ID counts as suppressed. It uses the current spec of each rule, so a deleted or edited rule can leave a
+// Detail without Decisions.
 func (p *Planner) addDecisions(r *Record, details []Detail) {
 	all := p.rules.In(r.Finding.Namespace)
 	at := cmp.Or(r.at, p.now)

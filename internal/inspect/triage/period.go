@@ -10,7 +10,8 @@ import (
 	"github.com/prometheus/common/model"
 )
 
-// ParseSince returns the time that a duration before now, or a date in UTC, refers to. The error starts with the name and the text.
+// ParseSince returns the time that is a duration such as 7d before now, or the start of a date in UTC. That time must be in the past.
+// The error starts with the name and the text.
 func ParseSince(name, text string, now time.Time) (time.Time, error) {
 	since, err := time.Parse(time.DateOnly, text)
 	if d, durationErr := model.ParseDuration(text); durationErr == nil {
@@ -29,8 +30,8 @@ func ParseSince(name, text string, now time.Time) (time.Time, error) {
 // Period is the period of an export. The zero Since is the start of the history, and the zero Until is now.
 type Period struct{ Since, Until time.Time }
 
-// ParsePeriod parses the values of since and until, which can be empty. A date in until is the last day. In an error, their names have the
-// prefix.
+// ParsePeriod parses the values of since and until, which can be empty. A duration in either counts back from now. A date in until
+// includes that whole day in UTC, and can be in the future. In an error, their names have the prefix, such as "--".
 func ParsePeriod(prefix, since, until string, now time.Time) (Period, error) {
 	var p Period
 	var err error

@@ -28,7 +28,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Planner computes upgrade plans from the reports, because a Finding holds only some of its entries.
+// Planner computes upgrade plans from the reports, because a Finding holds only some of its entries. It applies the policies and rules
+// that the user can read to those reports itself. The methods in details.go and decisions.go use the same data.
 type Planner struct {
 	// Search holds the workloads and the reports. Fill it before calling the Planner's methods.
 	Search *Search
@@ -67,13 +68,13 @@ func HasExploits(f *candorv1alpha1.Finding) bool {
 	return e != nil && len(e.Exploited)+len(e.SuppressedExploited) > 0 && verify.IsOpen(outcomeOf(f))
 }
 
-// IsUnscanned reports whether a Finding says that its container is not scanned now.
+// IsUnscanned reports whether a Finding is an open Finding about a missing scan.
 func IsUnscanned(f *candorv1alpha1.Finding) bool {
 	return f.Spec.Source.Provider == coverage.Provider && verify.IsOpen(outcomeOf(f))
 }
 
-// isSearched reports whether the plugin always reads a type of report. It omits cluster-scoped reports and those from a tool's API (Fetch),
-// because most users cannot read them.
+// isSearched reports whether the plugin always reads a type of report. That requires that the type can contain CVEs. It omits
+// cluster-scoped reports and those from a tool's API (Fetch), because most users cannot read them.
 func isSearched(t findings.ReportType) bool {
 	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
 }
@@ -85,10 +86,10 @@ type FindingPlan struct {
 	Workload    string `json:"workload"`
 	Image       string `json:"image,omitempty"`
 	EndOfLifeOS string `json:"endOfLifeOS,omitempty"`
-	// Update is set if Candor searches for a better version of the image.
+	// Update is set if Candor searches for a better version of the image. The caller of Planner.Plan sets it, and Explanation.
 	Update *Update `json:"update,omitempty"`
 	upgrade.Plan
-	// StoredSteps holds the steps in the Finding. It is set in place of Plan if there is no report.
+	// StoredSteps holds the steps in the Finding. It is set in place of Plan if there is no usable report.
 	StoredSteps []candorv1alpha1.UpgradeStep `json:"storedSteps,omitempty"`
 	// Failures is set instead of the upgrades if HasFailures is true.
 	Failures []Failure `json:"failures,omitzero"`
@@ -120,7 +121,12 @@ func NewEmptyPlan(f *candorv1alpha1.Finding) FindingPlan {
 	}
 }
 
-// Plan returns the plan for an open or stale Finding for which HasPackages or HasFailures is true. It returns an error for other Findings.
+// Plan returns the plan for an open or stale Finding for which HasPackages or HasFailures is true. It returns an error for other
+// Findings.
+//
+// A Finding that is suppressed as a whole gets no steps or Failures. Failures come from the Finding alone, until CompleteFailures adds
+// to them. Upgrades come from the selected, unsuppressed entries of the current reports, or else from the Finding's stored steps, with
+// a warning.
 func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
 	if source := f.Spec.Source; IsUnscanned(f) {
 		return FindingPlan{}, fmt.Errorf("container %s of %s/%s is not scanned, so it has no upgrade plan; to see why, run: "+
@@ -212,7 +218,7 @@ func (p *Planner) readReports(ctx context.Context, f *candorv1alpha1.Finding) (v
 	}
 	switch {
 	case view.Report == nil && f.Spec.ObservedReason != "":
-		// The reason can say that the report is missing because a new image awaits its scan.
+		// The reason can be that a new image awaits its scan.
 		warnings = append(warnings, fmt.Sprintf("No usable %s was found. %s", reportType.Kind.Kind, f.Spec.ObservedReason))
 	case view.Report == nil:
 		warnings = append(warnings, fmt.Sprintf("No usable %s was found.", reportType.Kind.Kind))
@@ -250,7 +256,8 @@ func (p *Planner) selectEntries(f *candorv1alpha1.Finding, report findings.Repor
 	return result
 }
 
-// applyPolicies returns a copy of f that names the report's image, and the report's selected entries.
+// applyPolicies returns a copy of f that names the report's image, and the report's selected entries. If the policies that apply do not
+// select f's provider, it returns f and no entries.
 func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Report) (*candorv1alpha1.Finding, []findings.Entry) {
 	entries := slices.Clone(report.Entries)
 	// The plugin has no exploit data of its own. With empty Data, the entries get the exploits that the Finding's evidence lists.

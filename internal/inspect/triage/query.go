@@ -13,6 +13,10 @@ import (
 )
 
 // Query is the text of a search box or of the cve command. It matches if one of its terms does. The zero Query matches everything.
+//
+// Matching has two stages. In and InText remove the words that a container or a row matches, and Matches compares the rest with an
+// entry. One word of a term can therefore match the namespace, and another the package. A word matches a substring in any letter case.
+// A whole ID matches only that ID.
 type Query struct{ terms []term }
 
 // term matches an entry that has one of the ids, if there are any, and that all of the words match.
@@ -30,8 +34,8 @@ type word struct {
 }
 
 const (
-	// minDigestLength and minIDLength are the lengths from which a word can be a part of a digest or an ID. Shorter words, such as "db" or
-	// "jq", would match by chance.
+	// minDigestLength and minIDLength are the lengths from which a word can be the start of a digest, or a part of an ID. Shorter words,
+	// such as "db" or "jq", would match by chance.
 	minDigestLength = 12
 	minIDLength     = 4
 )
@@ -55,7 +59,8 @@ func ParseQuery(text string) Query {
 	return q
 }
 
-// WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it.
+// WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it. The cve command
+// uses it, so "CVE-2024-3094 xz" finds either there, but requires both in a search box.
 func (q Query) WithIDsAsAlternatives() Query {
 	var terms []term
 	for _, t := range q.terms {
@@ -327,7 +332,7 @@ func containsFold(text, part string) bool {
 	return false
 }
 
-// isVulnerability tells a vulnerability from a failed check by its installed version or its CVE ID, because some reports have both.
+// isVulnerability distinguishes a vulnerability from a failed check by its installed version or its CVE ID. Some reports have both.
 func isVulnerability(e findings.Entry) bool {
 	return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
 }
