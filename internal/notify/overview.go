@@ -267,9 +267,10 @@ func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) 
 			p.Unsuppressed.Add(g.keys, 1)
 		case g.AppearanceTime().After(since):
 			p.New.Add(g.keys, 1)
-			if wasOpenAt(g.EntryDates, since) { // The ID has left and returned. Both count, so that the changes add up to the open IDs.
-				beforeReturn, _ := history.StateAt(g.EntryDates, g.AppearanceTime().Add(-time.Second))
-				countClosed(p, g.keys, beforeReturn, since)
+
+			// If the IDs have left and returned, both count, so that the changes add up to the open IDs.
+			if before, isKnown := g.BeforeReturn(); isKnown && wasOpenAt(g.EntryDates, since) {
+				countClosed(p, g.keys, before.EntryDates, since)
 			}
 		}
 		countClosed(p, g.keys, g.EntryDates, since)

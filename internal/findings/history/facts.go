@@ -102,9 +102,18 @@ func (i Item) AbsenceStart() time.Time {
 	if !i.ReturnedSoon {
 		return time.Time{}
 	}
-	returned := i.AppearanceTime()
-	before, _ := StateAt(i.EntryDates, returned.Add(-time.Second))
-	return earliest(before.ClosedTime.Time, returned)
+	before, _ := i.BeforeReturn()
+	return earliest(before.ClosedTime.Time, i.AppearanceTime())
+}
+
+// BeforeReturn returns the closed state of an item that has returned within ReturnWindow. The boolean is false if the history has forgotten
+// that state, and for any other item. After a later return, the closed state is an item of its own.
+func (i Item) BeforeReturn() (Item, bool) {
+	if !i.ReturnedSoon {
+		return Item{}, false
+	}
+	dates, isKnown := StateAt(i.EntryDates, i.AppearanceTime().Add(-time.Second))
+	return Item{ID: i.ID, EntryDates: dates}, isKnown
 }
 
 // RatingTime returns the time when the item's rating reached a rank, or the zero time if it has had that rank from the start.

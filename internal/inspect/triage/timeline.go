@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -63,7 +62,7 @@ func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 		for change, t := range changesOf(item) {
 			add(item, change, t)
 		}
-		if before, isKnown := beforeReturn(item); isKnown {
+		if before, isKnown := item.BeforeReturn(); isKnown {
 			add(item, closingOf(before), before.ClosedTime)
 		}
 	}
@@ -103,15 +102,6 @@ func closingOf(item history.Item) candorv1alpha1.Change {
 		return candorv1alpha1.ChangeFixed
 	}
 	return candorv1alpha1.Change(item.Outcome)
-}
-
-// beforeReturn returns the closed state of an item that has returned within 7 days. After a later return, that state is an item of its own.
-func beforeReturn(item history.Item) (history.Item, bool) {
-	if !item.ReturnedSoon {
-		return history.Item{}, false
-	}
-	dates, isKnown := history.StateAt(item.EntryDates, item.AppearanceTime().Add(-time.Second))
-	return history.Item{ID: item.ID, EntryDates: dates}, isKnown
 }
 
 // sortIDs returns the IDs of f's items: exploited first, then by severity, and then the CVEs of recent years.
