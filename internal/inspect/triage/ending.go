@@ -18,7 +18,7 @@ import (
 // Fix lists the IDs of a Finding that one scan has proven to be gone.
 type Fix struct {
 	Time metav1.Time `json:"time"`
-	// IDs starts with those that the Finding's evidence still lists as exploited, followed by the most severe.
+	// IDs starts with the exploited ones, followed by the most severe.
 	IDs []string `json:"ids"`
 	// FixedBy is the image that brought the fix. It is empty if the report named none, or if an earlier version recorded the fix.
 	FixedBy string `json:"fixedBy,omitempty"`

@@ -85,3 +85,11 @@ func TestASeverityWhoseOnlyIDIsExploitedKeepsItsDeadline(t *testing.T) {
 	timer.add(r, Window{End: noon})
 	NewWithT(t).Expect(timer.result()).To(And(HaveField("ExploitedDeadline", 72*time.Hour), HaveField("MinDeadline", BeZero())))
 }
+
+func TestAFixNamesItsExploitFirstAfterTheEvidenceHasLostIt(t *testing.T) {
+	exploit := fixedAgo("CVE-1", 1, "web:2")
+	exploit.Exploited = true
+	f := newFindingAfter("web", candorv1alpha1.OutcomeStillPresent, fixedAgo("CVE-2", 1, "web:2"), exploit)
+
+	NewWithT(t).Expect(LastFix(f).IDs).To(HaveExactElements("CVE-1", "CVE-2"))
+}

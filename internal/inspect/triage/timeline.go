@@ -106,9 +106,12 @@ func closingOf(item history.Item) candorv1alpha1.Change {
 
 // sortIDs returns the IDs of f's items: exploited first, then by severity, and then the CVEs of recent years.
 func sortIDs(f *candorv1alpha1.Finding, items []history.Item) []string {
-	exploited := exploitedIDs(f)
+	// A closed ID records its exploit in the history. For an open ID, only the evidence does.
+	inEvidence := exploitedIDs(f)
+	isExploited := func(item history.Item) bool { return item.Exploited || inEvidence.Has(item.ID) }
+
 	slices.SortFunc(items, func(a, b history.Item) int {
-		return cmp.Or(trueFirst(exploited.Has(a.ID), exploited.Has(b.ID)), cmp.Compare(b.Rank(), a.Rank()), cmp.Compare(b.ID, a.ID))
+		return cmp.Or(trueFirst(isExploited(a), isExploited(b)), cmp.Compare(b.Rank(), a.Rank()), cmp.Compare(b.ID, a.ID))
 	})
 	ids := make([]string, len(items))
 	for i, item := range items {
