@@ -374,14 +374,18 @@ func (r *Record) urgencyAt(t time.Time) urgency.Entry {
 	return urgency.Entry{IsExploited: r.IsExploited, IsFixable: !r.NoFix, IsOverdue: r.IsOverdueAt(t), Rank: r.Rank}
 }
 
-// CompareRecords sorts current IDs before closed ones. Next comes the latest ClosedTime, which puts last known IDs before those that are
-// still reported. It then sorts unsuppressed IDs first, by urgency without deadlines, and oldest first.
+// CompareRecords sorts current IDs before closed ones, and those by their ClosedTime, latest first. It then sorts unsuppressed IDs first,
+// by urgency without deadlines, and oldest first.
 func CompareRecords(a, b *Record) int {
 	if a == b {
 		return 0
 	}
-	byState := cmp.Or(
-		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed))
+
+	byState := trueFirst(a.IsCurrent(), b.IsCurrent())
+	if byState == 0 && !a.IsCurrent() { // Last known IDs have a ClosedTime too, which must not put them before more urgent ones.
+		byState = b.ClosedTime.Compare(a.ClosedTime.Time)
+	}
+	byState = cmp.Or(byState, trueFirst(!a.Suppressed, !b.Suppressed))
 	if byState != 0 {
 		return byState
 	}

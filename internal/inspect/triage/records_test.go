@@ -240,3 +240,14 @@ func TestFindingsAndVulnerabilitiesHaveTheSameOrder(t *testing.T) {
 	g.Expect(vulnerabilities).To(HaveExactElements(HaveField("ID", "Y"), HaveField("ID", "X"), HaveField("ID", "A")))
 	g.Expect(RankProblems(list, nil, noon)).To(HaveExactElements(HaveField("Finding", "late-exploit"), HaveField("Finding", "fresh-exploit")))
 }
+
+func TestLastKnownIDsSortByUrgencyAmongTheReportedOnes(t *testing.T) {
+	stale := closedAgo("", 1, candorv1alpha1.OutcomeStale, "").EntryDates
+	lastKnown := &Record{Rank: findings.High, IsLastKnown: true, EntryDates: &stale}
+	exploited := &Record{Rank: findings.High, IsExploited: true, EntryDates: &candorv1alpha1.EntryDates{}}
+	low := &Record{Rank: findings.Low, EntryDates: &candorv1alpha1.EntryDates{}}
+
+	sorted := slices.SortedFunc(slices.Values([]*Record{lastKnown, low, exploited}), CompareRecords)
+
+	NewWithT(t).Expect(sorted).To(HaveExactElements(exploited, lastKnown, low))
+}
