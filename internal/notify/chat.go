@@ -241,7 +241,7 @@ func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Fin
 	return e
 }
 
-// addDigest adds the digest, or the daily message for a sink that receives no digests. On a day without changes or a due reminder,
+// addDigest adds the digest, or the daily message for a sink that receives no digests. Unless isDigestNeeded finds a reason,
 // setProgress leaves the digest empty, and Plan.add then records it without sending it.
 func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {

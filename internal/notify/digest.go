@@ -20,7 +20,7 @@ import (
 // This file counts for the digests of chat and programs. Alertmanager receives none. Both use buildDigest, but only programs use
 // countEntries: chat counts its IDs in overview.go. Each planner's addDigest decides whether a digest is sent.
 
-// buildDigest counts the selected Findings that meet the sink's minimum severity. Only the summary counts suppressed ones. The counts
+// buildDigest counts the selected Findings that meet the sink's minimum severity. Only Summary counts suppressed ones. The counts
 // by outcome are current totals, so Resolved includes Findings that ended before since. Changes covers the time after since, and has at
 // most the creation and the latest change of each Finding.
 func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.Time) *sinkformat.Digest {

@@ -16,10 +16,10 @@
 //
 //	programPlanner  program.go       Webhook and CloudEvents: one event for each changed Finding
 //	chatPlanner     chat.go          Slack, Teams and email: one line for each changed ID, at once or in the daily message
-//	alertPlanner    alertmanager.go  Alertmanager: all open Findings, every five minutes
+//	alertPlanner    alertmanager.go  Alertmanager: all open Findings, every five minutes, and short-lived alerts for other changes
 //
-// Read program.go first, with state.go and events.go, which all planners use. For chat, continue with news.go and judge.go for the messages
-// that are sent at once, daily.go and overview.go for the daily ones, and updates.go and followups.go for those about image updates.
+// Read program.go first, with state.go and events.go. updates.go has the messages about image updates. For chat, continue with news.go and
+// judge.go for the messages that are sent at once, daily.go and overview.go for the daily ones, and followups.go for the endings of updates.
 //
 // # Terms
 //
@@ -29,8 +29,9 @@
 //	chat          Slack, Teams and email, which people read; a program is a Webhook or CloudEvents sink
 //	recipient     a sink with its policy and its status, at one time
 //	cached        a Finding from the manager's cache, which lacks the IDs; a complete or whole Finding has them, and costs a request
-//	summary       a new sink's first message, which stands for all Findings that exist by then
-//	digest        the daily summary; without changes, a chat sink receives it only as a reminder
+//	summary       a new sink's first message, which stands for all Findings that exist by then; Alertmanager receives none
+//	greeting      a short message that a new chat sink receives first if its summary is empty or must wait
+//	digest        the daily summary; without changes, a chat sink receives it only as a reminder of a concern or a waiting step
 //	state         the part of a Finding's status that causes an event about the whole Finding, such as its severity
 //	record        what a Finding stores for one sink: the last state that the sink received, and a time in the history
 //	pending       changed, but not yet recorded as received by the sink; a pendingEvent goes from a known state to the current one
@@ -43,10 +44,11 @@
 //	gain          a change between two views that makes an ID more urgent: an exploit, a higher severity or a fixed version
 //	held          an ID, severity or fix that a rescan of an unchanged image has lost, and that views keep for 7 days
 //	present       open or held
-//	inherited     a Finding that continues the history of an earlier one for the same image, as the next run of a Job does
+//	inherited     a Finding whose entries all come from earlier ones for the same image repository, as with the next run of a Job
 //	hidden        suppressed
 //	missing scan  a Finding about a container that has no scan; its ID is the cause, and it is sent like a failed check
-//	stage         how near an ID is to its deadline: on time, due soon or overdue
+//	stage         how near an ID is to its deadline: on time, due soon (in the last fifth of its period) or overdue
+//	window        the GroupingDelay, for which the oldest event waits so that others can join its message
 //	storm         25 or more changes in quick succession, as after an update of the scanner's database
 //	offer         an ImageUpdate's proposal or trade-off
 //	receipt       the fields that the delivery of a message sets in the sink's status
@@ -70,7 +72,7 @@
 //	overview       the counts in a summary or a digest
 //	task           the work that removes some IDs, as package nextstep ranks it; a sinkformat.Todo prints a task or a single step
 //	follow-up      a step that waits for a person, or its ending: a defect of the pull request, a decline or a withdrawal
-//	link           a LinkKey, which names a pull request and the exploit that it removes; it is empty unless that exploit is recent
+//	link           a LinkKey, which names a pull request and the exploit that it removes; it is empty unless that exploit is from the last 7 days
 //	release        the images that one Helm release deploys, whose ImageUpdates share the offer of a chart version
 //	concern        something that a reminder repeats because it is overdue, exploited or unscanned
 //
@@ -103,7 +105,7 @@
 //   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches
 //     the cache late, and would be lost with the policy.
 //   - Events about Findings wait for the end of a storm, because an update of the scanner's database takes longer than the notification
-//     window.
+//     window. Chat's lines about IDs do not wait for it.
 //   - A Finding without a stored state is treated as reported by the initial summary, so the first scan needs no additional writes. If the
 //     Finding has changed since, its state is compared with status.previousState.
 //   - The finding controller stores the state that a sink last received together with each change. A sink in backoff therefore reads no

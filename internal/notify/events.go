@@ -20,7 +20,7 @@ import (
 //  2. judgeEntries searches the Finding's history for changes to entries after the time up to which the sink knows them.
 //  3. combine makes one event of both. It has the type from the first step, if there is one.
 //
-// For example, a new CRITICAL CVE in a HIGH Finding is one Escalated event that lists the CVE. A new HIGH CVE is a NewEntries event.
+// By default, a new CRITICAL CVE in a HIGH Finding is one Escalated event that lists the CVE. A new HIGH CVE is a NewEntries event.
 //
 // Programs use all three steps, and so does chat, except that judgeHistory replaces judgeEntries for a Finding that is sent by ID.
 // Alertmanager skips judgeState. The planners first exclude Findings with whyNoEvents, and can delay, reduce or drop an event

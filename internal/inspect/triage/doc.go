@@ -8,7 +8,7 @@
 // # Where to start
 //
 // Find your command in this table. rank.go is the shortest way from Findings to a result. Most queries about the past start in records.go,
-// and all queries about reports start in search.go.
+// and all queries about reports start in search.go, which keeps its data in inventory.go and parts.go.
 //
 //	top              RankProblems                          rank.go, findings.go
 //	new              ListNews                              news.go
@@ -28,7 +28,8 @@
 //
 // A Finding has only the entries that a policy selects. Its history (spec.history) lists all of their IDs with dates, but no packages. Its
 // evidence (spec.evidence) has packages, but only for the first entries. A scanner's report has all entries with their packages, but no
-// past. Most queries therefore combine both, and use the Finding alone if the report is missing.
+// past. Most queries therefore combine both, and use the Finding alone if the report is missing. cve searches the reports, so it also finds
+// the entries that no policy selects.
 //
 // The user may lack the permission for any kind of resource. A query then uses what the Findings record about the missing policy or
 // Suppression, and returns a warning. An empty result must never look like proof that nothing is wrong.
@@ -54,16 +55,17 @@
 //	scanner     in names such as isScanner, a provider of vulnerabilities. Other providers report failed checks, secrets or signals.
 //	exploited   listed in the KEV catalog of known exploited vulnerabilities
 //	Rank        a severity as a number that can be compared
-//	urgency     the order of all lists: exploited first, then fixable and at least HIGH, then overdue, and then by severity
+//	urgency     the usual order of a list: exploited first, then fixable and at least HIGH, then overdue, and then by severity. Some
+//	            lists ignore deadlines, or put idle workloads last.
 //	selection   spec.selection, which records the filter of a Finding's policies
 //	Problem     a row of top: the open Findings that have the same entries
 //	Record      the IDs of one Finding that have the same dates, state and deadline
 //	Detail      one ID of a Record, with its packages and its image
-//	last known  a vulnerability of a stale Finding. It counts as open, because nothing shows that it is gone.
+//	last known  a vulnerability of a stale Finding. It counts as open, because nothing shows that it is gone. new omits it.
 //	current     an ID that is still reported or last known, even if it is suppressed
 //	Failure     an entry that is not a vulnerability, such as a failed check or an exposed secret
 //	Task        the work for one image, from package nextstep: to take an update's step, to rebuild, or to mitigate an exploit without a fix
-//	Action      a line in the list of things to do: the Tasks that have the same cause
+//	Action      a line in the list of things to do: the Tasks with the same cause, which for rebuilds is their most urgent vulnerability
 //	offer       an ImageUpdate's proposal, or else its trade-off
 //	rule        a Suppression, a ClusterSuppression or a VEXSource
 //	Exception   a rule as a row of a list
