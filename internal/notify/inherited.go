@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Any new workload, such as the next run of a Job, inherits the history of the Findings for the same image repository in its namespace.
+// A new workload, such as the next run of a Job, inherits the history of recent Findings for the same image repository in its namespace.
 // This file calls those Findings earlier runs, and works out what a sink knows from them, so that no change is sent twice.
 //
 // Each planner's withoutInherited applies the result. Chat uses it only for the Findings that are not sent by ID, and then receives

@@ -118,6 +118,7 @@ func (r *recipient) addDecreases(p *Plan, list []*candorv1alpha1.Finding) {
 		rank := max(f.current.rank(), history.HeldRank(f.Spec.History, r.now))
 		if f.current.isOpen() && rank < f.record.state.rank() {
 			f.record.state.status = rank.String()
+			// The time gives a repeated escalation an idempotency key of its own.
 			f.record.state.lastDecrease = formatTime(f.Status.LastChangeTime.Time)
 			p.States = append(p.States, newFindingState(cached, r.key, f.record.format()))
 		}

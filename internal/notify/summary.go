@@ -42,7 +42,7 @@ func (r *recipient) summaryDelay(list []*candorv1alpha1.Finding) time.Duration {
 }
 
 // isSummaryOverdue reports whether the sink has waited for longer than maxSummaryDelay. The status has no field for the start of that wait.
-// The sink's Ready condition stands in for it, because the controller sets it at the sink's first check, and until the summary, only a
+// The sink's Ready condition stands in for it, because the controller sets it by the sink's first check, and until the summary, only a
 // greeting or a failure changes it.
 func (r *recipient) isSummaryOverdue() bool {
 	ready := meta.FindStatusCondition(r.status.Conditions, candorv1alpha1.ConditionReady)

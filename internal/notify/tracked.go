@@ -22,7 +22,7 @@ type tracked struct {
 // which would hide all changes until then. It changes only the result, and not the stored record.
 func (r *recipient) track(f *candorv1alpha1.Finding) tracked {
 	text, isRecorded := f.Status.NotifiedStates[r.key]
-	if !isRecorded {
+	if !isRecorded { // Earlier versions had another key for the sinks of a ClusterSignalPolicy. A renamed sink has no record.
 		text, isRecorded = f.Status.NotifiedStates[r.formerKey]
 	}
 	if !isRecorded {

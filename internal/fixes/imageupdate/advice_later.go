@@ -17,7 +17,8 @@ const NoTag = "none"
 // LaterRelease returns the release that Candor does not propose for u's image, but that a person should try. That is a candidate beyond
 // the scope, a chart version that cannot be compared, or a chart's gain while u has no offer. The most confirmed removals of exploits
 // win, then a gain, and then the lower version, even if a higher one removes more. The result can be unscanned. It is nil if the offer
-// removes all that has a fix, or if no release may do more than the offer.
+// removes all that has a fix, or if no release may do more than the offer. Candor scans its own candidates beyond the scope only if
+// the image has an exploit with a fix.
 func LaterRelease(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	offer := u.Status.Offer()
 	if offer != nil && offer.RemovesAllFixable {

@@ -14,7 +14,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// The minimum age is the policy's fixes.rules.minimumAgeHours, and defaults to 0. It delays the offer, but not a candidate's scan.
+// The minimum age is the policy's fixes.rules.minimumAgeHours, and defaults to 0. It delays the offer, but not a candidate's scan. A scan
+// cannot find malicious code, but such releases are often withdrawn within days.
 
 // WaitsUntil returns the end of c's wait for the minimum age, or zero if c does not wait. c can be nil. The result can be in the past: only
 // the imageupdate controller ends a wait.
@@ -25,7 +26,7 @@ func WaitsUntil(c *candorv1alpha1.Candidate) time.Time {
 	return c.MinimumAgeTime.UTC()
 }
 
-// isWaiting reports whether c must not be proposed or merged yet. c can be nil.
+// isWaiting reports whether it is too early for Candor to propose c, or to advise its merge. c can be nil.
 func isWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero() }
 
 // IsProposedEarly reports whether c is younger than the minimum age, but does not wait because it removes an exploited vulnerability. c can

@@ -13,7 +13,8 @@ type Progress int
 const (
 	// Blocked means that Candor continues once the cause is gone, which usually needs a user. It is the zero value.
 	Blocked Progress = iota
-	// Continues means that the update needs no user.
+	// Continues means that the reason is no obstacle. The next step can still be a user's: to merge the open pull request, to end others
+	// if too many are open, or to deploy an offer for which Candor opens none.
 	Continues
 	// NeedsPerson means that a user has to make the change, or to decide about it.
 	NeedsPerson
@@ -36,7 +37,7 @@ type ReasonClass struct {
 }
 
 var pullRequestReasons = map[string]ReasonClass{
-	"": {Progress: Continues, MayOpen: true}, // before the first check
+	"": {Progress: Continues, MayOpen: true}, // before the first check, or if the policy opens no pull requests
 
 	candorv1alpha1.ReasonPullRequestOpen:         {Progress: Continues, HasPullRequest: true, IsNormal: true},
 	candorv1alpha1.ReasonPullRequestLeftAlone:    {Progress: NeedsPerson, HasPullRequest: true, IsNormal: true},
