@@ -33,7 +33,7 @@ type TimelineEntry struct {
 	Time metav1.Time `json:"time"`
 	// Change is the outcome for IDs that were closed without being fixed.
 	Change candorv1alpha1.Change `json:"change"`
-	// IDs starts with those that the Finding's evidence lists as exploited, followed by the most severe.
+	// IDs starts with the exploited IDs, followed by the most severe.
 	IDs []string `json:"ids"`
 	// FixedBy is the image that brought a fix, if the history has it.
 	FixedBy string `json:"fixedBy,omitempty"`
