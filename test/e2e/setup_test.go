@@ -35,12 +35,14 @@ func createExploitData(ctx context.Context, namespace, id, dateAdded string) {
 		"--from-literal=epss.csv=#model_version:v1,score_date:"+today+"\ncve,epss,percentile\n"+id+",0.9,0.99\n")
 }
 
-// prepareSetup gives the reader a setup.yaml that differs only in its local catalogs, and lets the manager reach the test's servers.
+// prepareSetup gives the reader a setup.yaml with local catalogs, and lets the manager reach the test's servers. The test's images state no
+// build date, so the file has no minimum age.
 // Trivy scans only the images in the test's registry, so Candor contacts no other.
 func (r *guideReader) prepareSetup(ctx context.Context, exploitedID string) {
 	GinkgoHelper()
 	Expect(os.CopyFS(filepath.Join(r.directory, "config", "samples"), os.DirFS("../../config/samples"))).To(Succeed())
 	r.edit("config/samples/setup.yaml",
+		"minimumAgeHours: 72", "minimumAgeHours: 0",
 		"url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json", "file: kev.json",
 		"url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz", "file: epss.csv")
 	createExploitData(ctx, r.namespace, exploitedID, time.Now().UTC().Format(time.DateOnly))

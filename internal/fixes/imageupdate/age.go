@@ -91,6 +91,10 @@ func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
 // ApplyMinimumAge sets minimumAgeTime in the candidates and the offer, and withdraws an offer that must wait. If a gain's wait ends
 // before the next search, it moves that search to the end of the wait, because the publisher may delete the tag in the meantime.
 func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now time.Time) {
+	if s.minimumAge() > 0 {
+		recordUndated(status, now)
+	}
+
 	offer, check := status.Offer(), status.RegistryCheck
 	if offer != nil {
 		offer.MinimumAgeTime = s.minimumAgeTime(offer, now)
@@ -118,8 +122,8 @@ func mustWait(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candid
 	return isWaiting(c) && !isMerged
 }
 
-// minimumAgeTime returns the time when c reaches the minimum age, or zero if it needs no wait. It uses the build date only if Candor has
-// not seen c appear, because the publisher can choose that date. Without either time, c does not wait.
+// minimumAgeTime returns the time when c reaches the minimum age, or zero if it needs no wait. It uses the build date only if c has no
+// firstSeenTime, because the publisher can choose that date. c has one of the two times once Candor has read its images.
 func (s *Settings) minimumAgeTime(c *candorv1alpha1.Candidate, now time.Time) metav1.Time {
 	since := c.FirstSeenTime
 	if since.IsZero() {

@@ -110,16 +110,53 @@ func (p *publisher) scan(c *candorv1alpha1.Candidate, t publishedTag) {
 const unexploited = "A/CRITICAL/ssl B/HIGH/zlib"
 
 func TestTheFirstSearchTrustsTheBuildDate(t *testing.T) {
-	const reproducible = 56 * 365 * day
-	for claimed, want := range map[time.Duration]string{30 * day: "1", 3 * day: "1", 3*day - time.Minute: "", -time.Hour: "", reproducible: "1"} {
+	for claimed, want := range map[time.Duration]string{30 * day: "1", 3 * day: "1", 3*day - time.Minute: "", -time.Hour: ""} {
 		p := newPublisher(unexploited)
 		p.push("1", claimed, "")
 		NewWithT(t).Expect(p.after(0)).To(Equal(want), claimed.String())
 	}
 }
 
+// reproducible is the age of an image that states a date in 1970.
+const reproducible = 56 * 365 * day
+
+func TestAnImageWithoutACredibleDateWaitsFromItsFirstSight(t *testing.T) {
+	for _, claimed := range []time.Duration{reproducible, -30 * day} {
+		g, p := NewWithT(t), newPublisher(unexploited)
+		p.push("1", claimed, "")
+		p.push("2", claimed, "")
+
+		g.Expect(p.after(0)).To(BeEmpty())
+		g.Expect(p.after(3*day - time.Second)).To(BeEmpty())
+		g.Expect(p.after(time.Second)).To(Equal("2"))
+		g.Expect(p.scanned).To(HaveExactElements("2"), "1 is no way around the wait")
+	}
+}
+
+func TestAFixForAnExploitDoesNotWaitWithoutADate(t *testing.T) {
+	g, p := NewWithT(t), newPublisher("")
+	p.push("1", reproducible, "")
+
+	g.Expect(p.after(0)).To(Equal("1"))
+	g.Expect(IsProposedEarly(p.Status.Offer())).To(BeTrue())
+}
+
+func TestAnOfferWithoutADateIsAsOldAsItsImageUpdate(t *testing.T) {
+	for age, want := range map[time.Duration]string{day: "", 3 * day: "1"} {
+		g, p := NewWithT(t), newPublisher(unexploited)
+		rules := p.settings.Rules
+		p.settings.Rules = nil
+		p.Status.Conditions = []metav1.Condition{{LastTransitionTime: metav1.NewTime(p.now)}}
+		p.push("1", reproducible, "")
+		g.Expect(p.after(0)).To(Equal("1"))
+
+		p.settings.Rules = rules
+		g.Expect(p.after(age)).To(Equal(want), age.String())
+	}
+}
+
 func TestALaterDigestIsAsOldAsItsFirstSight(t *testing.T) {
-	for _, claimed := range []time.Duration{0, 30 * day, 56 * 365 * day, -30 * day} {
+	for _, claimed := range []time.Duration{0, 30 * day, reproducible, -30 * day} {
 		g, p := NewWithT(t), newPublisher(unexploited)
 		p.after(0)
 		for range 2 { // the second push moves the tag
@@ -345,4 +382,7 @@ func TestWithoutAMinimumAgeASearchKeepsNoVersion(t *testing.T) {
 func TestAReleaseIsAsYoungAsItsYoungestImage(t *testing.T) {
 	dates := NewBuildDates([]ImageDates{{Offered: buildTime}, {Offered: buildTime.Add(-day)}}, buildTime)
 	NewWithT(t).Expect(dates.CandidateTime.Time).To(BeTemporally("==", buildTime))
+
+	dates = NewBuildDates([]ImageDates{{Offered: time.Unix(0, 0)}, {Offered: buildTime}}, buildTime)
+	NewWithT(t).Expect(dates.CandidateTime).To(BeZero(), "the image without a date can be the youngest")
 }

@@ -27,7 +27,8 @@ const (
 type ImageDates struct{ Running, Offered time.Time }
 
 // NewBuildDates returns the value for the buildDates of a candidate that replaces the given images. It has the latest credible date of
-// the running images and that of the new ones, which can come from different pairs. A time stays zero if no date is credible.
+// the running images and that of the new ones, which can come from different pairs. A time stays zero if no date is credible. The
+// candidate's time also stays zero if one new image has no credible date, because that image can be the youngest.
 func NewBuildDates(images []ImageDates, now time.Time) *candorv1alpha1.BuildDates {
 	var dates candorv1alpha1.BuildDates
 	keepLatest := func(latest *metav1.Time, t time.Time) {
@@ -35,11 +36,20 @@ func NewBuildDates(images []ImageDates, now time.Time) *candorv1alpha1.BuildDate
 			*latest = metav1.NewTime(t).Rfc3339Copy()
 		}
 	}
+
+	hasUndated := false
 	for _, image := range images {
-		if !image.Running.Equal(image.Offered) { // a date that all builds share means nothing
+		isShared := image.Running.Equal(image.Offered) // a date that all builds share means nothing
+		if !isShared {
 			keepLatest(&dates.RunningTime, image.Running)
 			keepLatest(&dates.CandidateTime, image.Offered)
 		}
+		if isShared || !isCredible(image.Offered, now) {
+			hasUndated = true
+		}
+	}
+	if hasUndated {
+		dates.CandidateTime = metav1.Time{}
 	}
 	return &dates
 }

@@ -16,7 +16,8 @@ import (
 
 // A publisher can falsify a build date, so the minimum age counts from when Candor first saw a digest. That time is known only for a digest
 // that appears between two searches. For one that exists at the first search, firstSeenTime stays unset, and the build date applies,
-// unless another ImageUpdate has seen it appear. This file only records the time. Settings.ApplyMinimumAge computes the wait.
+// unless another ImageUpdate has seen it appear, or it has no credible date. This file only records the time. Settings.ApplyMinimumAge
+// computes the wait.
 
 // Sighting is a search that has succeeded.
 type Sighting struct {
@@ -57,6 +58,48 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 			c.FirstSeenTime = metav1.NewTime(s.Time).Rfc3339Copy()
 		}
 	}
+}
+
+// recordUndated sets the firstSeenTime of the candidates that were there at the first search, and have no credible build date.
+func recordUndated(status *candorv1alpha1.ImageUpdateStatus, now time.Time) {
+	seen := metav1.NewTime(now).Rfc3339Copy()
+
+	hasFoundUndated := false
+	for i := range status.Candidates {
+		c := &status.Candidates[i]
+		isUndated := c.BuildDates != nil && c.BuildDates.CandidateTime.IsZero()
+		switch offer := status.Offer(); {
+		case !isUndated || !c.FirstSeenTime.IsZero() || c.AdviceOnly:
+			// c has a time to count from, has not been read yet, or is never proposed.
+		case IsSame(c, offer) && offer.RunningIn == "":
+			// The offer is older than the rule, and its pull request can have been open for weeks.
+			c.FirstSeenTime = estimateFirstSearch(status, seen)
+		default:
+			c.FirstSeenTime = seen
+			hasFoundUndated = hasFoundUndated || !c.BeyondScope
+		}
+	}
+	if !hasFoundUndated {
+		return
+	}
+
+	// The publisher's other images probably have no date either. If they looked older, each would get a scan, and a wait of its own.
+	for i := range status.Candidates {
+		if c := &status.Candidates[i]; c.BuildDates == nil && c.FirstSeenTime.IsZero() && !c.AdviceOnly {
+			c.FirstSeenTime = seen
+		}
+	}
+}
+
+// estimateFirstSearch returns the time of the oldest condition, or now if there is none.
+func estimateFirstSearch(status *candorv1alpha1.ImageUpdateStatus, now metav1.Time) metav1.Time {
+	earliest := now
+	for _, condition := range status.Conditions {
+		if condition.LastTransitionTime.Before(&earliest) {
+			earliest = condition.LastTransitionTime
+		}
+	}
+	return earliest
 }
 
 // firstCheckTime is the time in which Candor first lists the open pull requests for a new ImageUpdate.

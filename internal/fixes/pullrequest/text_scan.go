@@ -188,7 +188,7 @@ func describeAge(c *candorv1alpha1.Candidate) string {
 		sentences = append(sentences, fmt.Sprintf("Candor first saw this release on %s.", describeTime(c.FirstSeenTime, c.ScanTime)))
 	}
 	if len(sentences) == 0 {
-		return "The image's age is unknown, so no minimum age applies. Candor could read no build date, or only a fixed one, " +
+		return "The image's age is unknown. Candor could read no build date, or only a fixed one, " +
 			"such as the date that the running image states too."
 	}
 	return strings.Join(sentences, " ")
