@@ -279,7 +279,7 @@ golden: ## Recreate the testdata/messages.golden files
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
-	@$(control_plane); packages=$$($(call packages_with,'testing.Short()',cmd internal test/bench test/integration test/recipe)); \
+	@$(control_plane); packages=$$($(call packages_with,'testing.Short()',cmd internal test/bench test/integration)); \
 		go test $(TESTFLAGS) -skip=$(SPECS) $$packages
 	@$(control_plane); packages=$$($(call packages_with,'Label("long")',test/integration)); \
 		go test $(TESTFLAGS) -run=$(SPECS) $$packages -ginkgo.label-filter=long

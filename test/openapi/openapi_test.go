@@ -17,13 +17,13 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
-// clients are the packages whose tests send the requests.
-var clients = []string{"./internal/fixes/forge", "./test/recipe"}
+// client is the package whose tests send the requests.
+const client = "./internal/fixes/forge"
 
 // rareOperations are each sent by few tests. Without them, the recording is incomplete.
 var rareOperations = []string{
 	"apps/create-installation-access-token", "issues/add-labels", "actions/list-workflow-runs-for-repo",
-	"apps/list-repos-accessible-to-installation", "pulls/list-reviews", "pulls/merge", "pulls/update-branch",
+	"apps/list-repos-accessible-to-installation", "pulls/list-reviews",
 }
 
 func findDescriptions(t *testing.T) string {
@@ -36,8 +36,7 @@ func findDescriptions(t *testing.T) string {
 
 func recordExchanges(t *testing.T) map[gitserver.Exchange]bool {
 	g, directory := NewWithT(t), t.TempDir()
-	args := append([]string{"test", "-short", "-count=1", "-vet=off", "-timeout=30m", "-skip=Gitea|GitLab"}, clients...)
-	command := exec.CommandContext(t.Context(), "go", args...)
+	command := exec.CommandContext(t.Context(), "go", "test", "-short", "-count=1", "-vet=off", "-timeout=30m", "-skip=Gitea|GitLab", client)
 	command.Dir = "../.."
 	command.Env = append(os.Environ(), gitserver.RecordingVariable+"="+directory)
 	output, err := command.CombinedOutput()

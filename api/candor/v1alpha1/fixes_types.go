@@ -166,9 +166,10 @@ type ClusterFixes struct {
 	// +kubebuilder:validation:Maximum=100
 	MaxOpenPullRequests int32 `json:"maxOpenPullRequests,omitempty"`
 
-	// omitVulnerabilities controls whether pull requests omit the IDs and packages of vulnerabilities. Use it for public repositories.
+	// omitVulnerabilities controls whether pull requests omit the IDs, packages and severities of vulnerabilities. If it is unset,
+	// Candor omits them unless the Git server reports the repository as private or internal. False includes them even in a public repository.
 	// +optional
-	OmitVulnerabilities bool `json:"omitVulnerabilities,omitempty"`
+	OmitVulnerabilities *bool `json:"omitVulnerabilities,omitempty"`
 
 	// rules lists the images and charts that Candor ignores, the minimum age of new images, and the conventions for pull requests.
 	// +optional

@@ -78,9 +78,10 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:Maximum=100
 	MaxOpenPullRequests int32 `json:"maxOpenPullRequests,omitempty"`
 
-	// omitVulnerabilities controls whether pull requests omit the IDs and packages of vulnerabilities. Use it for public repositories.
+	// omitVulnerabilities controls whether pull requests omit the IDs, packages and severities of vulnerabilities. If it is unset,
+	// Candor omits them unless the Git server reports the repository as private or internal. False includes them even in a public repository.
 	// +optional
-	OmitVulnerabilities bool `json:"omitVulnerabilities,omitempty"`
+	OmitVulnerabilities *bool `json:"omitVulnerabilities,omitempty"`
 
 	// secretRef refers to the Secret whose "token" key holds the access token. For a GitHub App, use the keys "githubAppID" and
 	// "githubAppPrivateKey" instead. A Role in the namespace must allow Candor to get the Secret.
@@ -438,6 +439,10 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	JudgedCommit string `json:"judgedCommit,omitempty"`
+
+	// lastPrivateTime is when the Git server last reported the repository as private or internal. This field is internal to Candor.
+	// +optional
+	LastPrivateTime metav1.Time `json:"lastPrivateTime,omitzero"`
 
 	// judgedBranch is the base branch for which Candor has judged the pull request.
 	// +optional

@@ -331,6 +331,11 @@ func (in *ClusterFixes) DeepCopyInto(out *ClusterFixes) {
 		*out = new(PullRequestBudget)
 		**out = **in
 	}
+	if in.OmitVulnerabilities != nil {
+		in, out := &in.OmitVulnerabilities, &out.OmitVulnerabilities
+		*out = new(bool)
+		**out = **in
+	}
 	if in.Rules != nil {
 		in, out := &in.Rules, &out.Rules
 		*out = new(FixRules)
@@ -1367,6 +1372,11 @@ func (in *GitOpsRepo) DeepCopyInto(out *GitOpsRepo) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.OmitVulnerabilities != nil {
+		in, out := &in.OmitVulnerabilities, &out.OmitVulnerabilities
+		*out = new(bool)
+		**out = **in
+	}
 	out.SecretRef = in.SecretRef
 }
 
@@ -2057,6 +2067,7 @@ func (in *PullRequestStatus) DeepCopyInto(out *PullRequestStatus) {
 		*out = new(RenderAttempt)
 		(*in).DeepCopyInto(*out)
 	}
+	in.LastPrivateTime.DeepCopyInto(&out.LastPrivateTime)
 	if in.OtherEnvironments != nil {
 		in, out := &in.OtherEnvironments, &out.OtherEnvironments
 		*out = new(bool)

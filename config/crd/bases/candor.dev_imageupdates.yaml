@@ -2485,6 +2485,13 @@ spec:
                     maxItems: 11
                     type: array
                     x-kubernetes-list-type: atomic
+                  lastPrivateTime:
+                    description: lastPrivateTime is when the Git server last reported
+                      the repository as private or internal. This field is internal
+                      to Candor.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   leftAlone:
                     description: |-
                       leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor

@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
@@ -101,6 +102,8 @@ type Session struct {
 	RepositoryHash string
 
 	isHeadShared bool
+	// byVisibility is empty until the session has read the repository's visibility.
+	byVisibility pullrequest.Disclosure
 }
 
 // Open finds the repository, connects to it, and reads the head of the base branch. An error is either a *fault.Fault or a failure of the

@@ -4,6 +4,7 @@
 package gitaccess
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -117,19 +118,24 @@ func chooseRepository(settings *imageupdate.Settings) *candorv1alpha1.GitOpsRepo
 func (s *Session) tryRead(ctx context.Context, options forge.Options) Access {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
+	disclosure := pullrequest.DisclosureByPolicy(s.Settings)
 	if s.Settings.IsCluster() && options.Name == "" {
-		return s.describeAccess("log in to "+options.Host, forge.CheckCredentials(ctx, options))
+		return s.describeAccess("log in to "+options.Host, disclosure, forge.CheckCredentials(ctx, options))
 	}
 	repository, err := forge.New(options)
 	if err != nil {
 		return Access{candorv1alpha1.ReasonGitMisconfigured, fmt.Sprintf("In %s, %v.", describePlace(s.Settings), err)}
 	}
-	return s.describeAccess("read "+options.Owner+"/"+options.Name, repository.CheckAccess(ctx))
+
+	isPrivate, err := repository.CheckAccess(ctx)
+	disclosure = cmp.Or(disclosure, pullrequest.DisclosureByVisibility(isPrivate))
+	return s.describeAccess("read "+options.Owner+"/"+options.Name, disclosure, err)
 }
 
-func (s *Session) describeAccess(action string, err error) Access {
+func (s *Session) describeAccess(action string, disclosure pullrequest.Disclosure, err error) Access {
 	if err == nil {
-		return Access{candorv1alpha1.ReasonAvailable, "Candor can " + action + ". Only a pull request tests all permissions and the repository's rules."}
+		const limit = "Only a pull request tests all permissions and the repository's rules."
+		return Access{candorv1alpha1.ReasonAvailable, fmt.Sprintf("Candor can %s. %s %s", action, disclosure.Describe(), limit)}
 	}
 	_, isDenied := errors.AsType[*forge.DeniedError](err)
 	if isDenied {

@@ -31,7 +31,7 @@ func ClusterFixesWithoutEffect(p *candorv1alpha1.ClusterSignalPolicy) []string {
 	for name, isSet := range map[string]bool{
 		"repositories": len(fixes.Repositories) > 0, "provider": fixes.Provider != "", "secretRef": fixes.SecretRef != nil,
 		"pullRequestBudget": fixes.PullRequestBudget.HasLimit(), "maxOpenPullRequests": fixes.MaxOpenPullRequests > 0,
-		"omitVulnerabilities": fixes.OmitVulnerabilities,
+		"omitVulnerabilities": fixes.OmitVulnerabilities != nil,
 	} {
 		if isSet {
 			fields = append(fields, "spec.fixes."+name+" (requires spec.fixes.mode PullRequest)")

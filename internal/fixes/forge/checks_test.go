@@ -33,7 +33,6 @@ func TestOnlyTheNewestRunOfACheckCounts(t *testing.T) {
 		for _, token := range []string{gitserver.Token, gitserver.FineGrainedToken} {
 			t.Run(name+" with "+token, func(t *testing.T) {
 				g, s := NewWithT(t), gitserver.StartGitHub(t, nil)
-				s.IsPrivate = true
 				s.Open("update", "Update", map[string]string{"a": "b"})
 				s.Edit(1, func(p *gitserver.PullRequest) { p.Runs = c.runs })
 				r := connect(t, forge.Options{Provider: forge.GitHub, Host: s.URL, Token: token})

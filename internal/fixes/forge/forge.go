@@ -22,10 +22,13 @@ const MaxResponse = 8 << 20
 // Repository is a repository on a Git server. If the server responds with an error, the methods return an *Error. They never retry. A
 // Repository is not safe for concurrent use.
 type Repository interface {
-	// CheckAccess reads the repository in one request. It returns a *DeniedError if the response shows that Candor cannot write to it.
-	CheckAccess(ctx context.Context) error
+	// CheckAccess reads the repository in one request. It returns the result of IsPrivate, and a *DeniedError if the response shows that
+	// Candor cannot write to the repository.
+	CheckAccess(ctx context.Context) (isPrivate bool, err error)
 	// GetDefaultBranch returns the name of the default branch.
 	GetDefaultBranch(ctx context.Context) (string, error)
+	// IsPrivate reports whether the server calls the repository private or internal. It is false if the response has no visibility.
+	IsPrivate(ctx context.Context) (bool, error)
 	// GetHead returns the ID of the latest commit of a branch, in one request.
 	GetHead(ctx context.Context, branch string) (string, error)
 	// GetBranch returns the latest commit of a branch.

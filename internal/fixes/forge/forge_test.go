@@ -187,7 +187,8 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(err).NotTo(HaveOccurred())
 
 	t.Log("lists and reads files")
-	g.Expect(r.CheckAccess(ctx)).To(Succeed())
+	g.Expect(r.CheckAccess(ctx)).To(BeTrue(), "the repository is private")
+	g.Expect(r.IsPrivate(ctx)).To(BeTrue())
 	g.Expect(r.GetDefaultBranch(ctx)).To(Equal("main"))
 	g.Expect(r.GetHead(ctx, base)).To(Equal(head.ID))
 	tree := forge.NewCache().Open(r, "deploy", head.ID)
@@ -217,9 +218,9 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	p, err := r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
-	open := &forge.PullRequest{
-		Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Branch: change.Branch, Base: base, Commit: commit,
-	}
+	open := new(*p) // keeps the unexported fields
+	open.Title, open.Body, open.State, open.Branch, open.Base, open.Commit = "Title", "Body", forge.Open, change.Branch, base, commit
+	open.IsDraft, open.MayConflict = false, false
 	pending := *open
 	pending.MayConflict = true // Gitea checks in the background
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(BeElementOf(open, &pending))

@@ -92,26 +92,27 @@ func (g *gitea) GetBranch(ctx context.Context, name string) (Commit, error) {
 }
 
 type giteaRepository struct {
-	DefaultBranch    string `json:"default_branch"`
-	Archived, Mirror bool
-	Permissions      *struct{ Push bool }
+	DefaultBranch     string `json:"default_branch"`
+	Archived, Mirror  bool
+	Private, Internal bool
+	Permissions       *struct{ Push bool }
 }
 
-func (g *gitea) CheckAccess(ctx context.Context) error {
+func (g *gitea) CheckAccess(ctx context.Context) (bool, error) {
 	var repository giteaRepository
 	err := g.send(ctx, http.MethodGet, "", nil, &repository)
 	if _, err := required(repository.DefaultBranch, err); err != nil {
-		return err
+		return false, err
 	}
 	switch o := g.options; {
 	case repository.Archived:
-		return archived(o)
+		return false, archived(o)
 	case repository.Mirror:
-		return &DeniedError{Cause: o.Owner + "/" + o.Name + " is a mirror", Remedy: "Name the original repository in a SignalPolicy's gitOpsRepo."}
+		return false, &DeniedError{Cause: o.Owner + "/" + o.Name + " is a mirror", Remedy: "Name the original repository in a SignalPolicy's gitOpsRepo."}
 	case repository.Permissions != nil && !repository.Permissions.Push:
-		return readOnly(o)
+		return false, readOnly(o)
 	default:
-		return nil
+		return repository.isPrivate(), nil
 	}
 }
 
@@ -120,6 +121,14 @@ func (g *gitea) GetDefaultBranch(ctx context.Context) (string, error) {
 	err := g.send(ctx, http.MethodGet, "", nil, &repository)
 	return required(repository.DefaultBranch, err)
 }
+
+func (g *gitea) IsPrivate(ctx context.Context) (bool, error) {
+	var repository giteaRepository
+	err := g.send(ctx, http.MethodGet, "", nil, &repository)
+	return repository.isPrivate(), err
+}
+
+func (r giteaRepository) isPrivate() bool { return r.Private || r.Internal }
 
 func (g *gitea) GetHead(ctx context.Context, branch string) (string, error) {
 	head, err := g.GetBranch(ctx, branch)

@@ -170,22 +170,22 @@ func (g *gitHub) logIn(ctx context.Context) error {
 	return err
 }
 
-func (g *gitHub) CheckAccess(ctx context.Context) error {
+func (g *gitHub) CheckAccess(ctx context.Context) (bool, error) {
 	if err := g.logIn(ctx); err != nil {
-		return err
+		return false, err
 	}
 	repository, response, err := g.client.Repositories.Get(ctx, g.Owner, g.Name)
 	if _, err := required(repository.GetDefaultBranch(), err); err != nil {
-		return err
+		return false, err
 	}
 	hasUser := g.App == nil && !strings.HasPrefix(g.Token, installationPrefix) // the permissions in the response are a user's
 	switch permissions := repository.Permissions; {
 	case repository.GetArchived():
-		return archived(g.Options)
+		return false, archived(g.Options)
 	case hasUser && permissions != nil && !permissions.GetPush():
-		return readOnly(g.Options)
+		return false, readOnly(g.Options)
 	default:
-		return checkScopes(g.Options, response.Header)
+		return isPrivateOnGitHub(repository), checkScopes(g.Options, response.Header)
 	}
 }
 
@@ -195,6 +195,18 @@ func (g *gitHub) GetDefaultBranch(ctx context.Context) (string, error) {
 	}
 	repository, _, err := g.client.Repositories.Get(ctx, g.Owner, g.Name)
 	return required(repository.GetDefaultBranch(), err)
+}
+
+func (g *gitHub) IsPrivate(ctx context.Context) (bool, error) {
+	if err := g.logIn(ctx); err != nil {
+		return false, err
+	}
+	repository, _, err := g.client.Repositories.Get(ctx, g.Owner, g.Name)
+	return isPrivateOnGitHub(repository), err
+}
+
+func isPrivateOnGitHub(r *github.Repository) bool {
+	return r.GetPrivate() || r.GetVisibility() == "internal"
 }
 
 func (g *gitHub) GetHead(ctx context.Context, branch string) (string, error) {

@@ -98,18 +98,18 @@ func (g *gitLab) getProject(ctx context.Context) (*gitlab.Project, error) {
 	}
 }
 
-func (g *gitLab) CheckAccess(ctx context.Context) error {
+func (g *gitLab) CheckAccess(ctx context.Context) (bool, error) {
 	project, err := g.getProject(ctx)
 	if err != nil {
-		return err
+		return false, err
 	}
 	switch role := highestRole(project); {
 	case project.Archived:
-		return archived(g.options)
+		return false, archived(g.options)
 	case role != gitlab.NoPermissions && role < gitlab.DeveloperPermissions:
-		return &DeniedError{Cause: "GitLab shows only a role below Developer in " + g.project, Remedy: adviseRole(g.options)}
+		return false, &DeniedError{Cause: "GitLab shows only a role below Developer in " + g.project, Remedy: adviseRole(g.options)}
 	default:
-		return nil
+		return isPrivateOnGitLab(project), nil
 	}
 }
 
@@ -138,6 +138,18 @@ func (g *gitLab) GetDefaultBranch(ctx context.Context) (string, error) {
 		return "", err
 	}
 	return project.DefaultBranch, nil
+}
+
+func (g *gitLab) IsPrivate(ctx context.Context) (bool, error) {
+	project, err := g.getProject(ctx)
+	if err != nil {
+		return false, err
+	}
+	return isPrivateOnGitLab(project), nil
+}
+
+func isPrivateOnGitLab(p *gitlab.Project) bool {
+	return p.Visibility == gitlab.PrivateVisibility || p.Visibility == gitlab.InternalVisibility
 }
 
 func (g *gitLab) GetHead(ctx context.Context, branch string) (string, error) {
@@ -186,7 +198,8 @@ func (g *gitLab) CreateBranch(ctx context.Context, c Change) (string, error) {
 	commit, _, err := g.client.Commits.CreateCommit(g.project, options, gitlab.WithContext(ctx))
 	// GitLab gives the same response for an archived project, a low role and a protected name.
 	if refusal, isRefusal := errors.AsType[*Error](err); isRefusal && refusal.Status == http.StatusForbidden {
-		if denied, isDenied := errors.AsType[*DeniedError](g.CheckAccess(ctx)); isDenied {
+		_, accessErr := g.CheckAccess(ctx)
+		if denied, isDenied := errors.AsType[*DeniedError](accessErr); isDenied {
 			refusal.Remedy = denied.Remedy
 		}
 	}

@@ -38,7 +38,7 @@ func expectRefusal(t *testing.T, r forge.Repository, remedy string, isForeseen b
 	t.Helper()
 	g := NewWithT(t)
 	errs := []error{tryWrite(t, r)}
-	if err := r.CheckAccess(t.Context()); isForeseen {
+	if _, err := r.CheckAccess(t.Context()); isForeseen {
 		errs = append(errs, err)
 	} else {
 		g.Expect(err).NotTo(HaveOccurred())
@@ -114,7 +114,7 @@ func TestOnlyACertainlyLowRoleOnGitLabIsDenied(t *testing.T) {
 	} {
 		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("{" + project + "}")) }))
 		t.Cleanup(s.Close)
-		err := connect(t, forge.Options{Provider: forge.GitLab, Host: s.URL, Token: "token"}).CheckAccess(t.Context())
+		_, err := connect(t, forge.Options{Provider: forge.GitLab, Host: s.URL, Token: "token"}).CheckAccess(t.Context())
 		if isDenied {
 			NewWithT(t).Expect(forge.RemedyOf(err)).To(ContainSubstring("role Developer"), project)
 		} else {

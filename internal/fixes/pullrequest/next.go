@@ -42,6 +42,8 @@ type Facts struct {
 	Pull *forge.PullRequest
 	// Edit is nil before FindEdit.
 	Edit *manifest.Result
+	// Disclosure is empty before ReadDisclosure.
+	Disclosure Disclosure
 	// Fit is the result of Compare.
 	Fit Fit
 	// HasSearchedReopened is true after FindReopened, and Reopened is its result, or nil.
@@ -89,6 +91,8 @@ const (
 	Link Action = "Link"
 	// ReadChecks reads the results of the server's checks for the open pull request.
 	ReadChecks Action = "ReadChecks"
+	// ReadDisclosure reads whether the repository's pull requests may name vulnerabilities.
+	ReadDisclosure Action = "ReadDisclosure"
 	// Drop forgets an external pull request.
 	Drop Action = "Drop"
 	// Decline records that the merged pull request was reverted.
@@ -225,7 +229,9 @@ func (f Facts) nextForOpen() Decision {
 		return f.nextForSuperseded()
 	case f.Record.Tag != f.proposal().Version(): // the imageupdate controller has not seen the pull request yet
 		return f.reportOpen()
-	case f.Base.IsUnchanged && !f.mustReviseObstacle() && !f.failsRules():
+	case f.mustReadDisclosure():
+		return Decision{Action: ReadDisclosure}
+	case f.Base.IsUnchanged && !f.mustReviseObstacle() && !f.disclosesTooMuch() && !f.failsRules():
 		return f.reportOpen()
 	case f.Edit == nil:
 		return Decision{Action: FindEdit}
@@ -277,7 +283,7 @@ func (f Facts) reviewEdit() Decision {
 		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
 	case f.failsRules():
 		return f.replace("a check has failed, and its commit lacks the policy's titlePrefix or signOff")
-	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle():
+	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle(), f.disclosesTooMuch():
 		return f.write(Revise, "")
 	case f.Fit == NotCompared:
 		return Decision{Action: Compare}
@@ -336,6 +342,8 @@ func (f Facts) nextForProposal() Decision {
 	case IsOutdated(f.Update):
 		return postpone(fault.Waitf(candorv1alpha1.ReasonNoProposal, f.PollInterval,
 			"The registry has changed since %s was scanned. Candor is waiting for another scan.", version))
+	case f.IsAudit && f.Disclosure == "":
+		return Decision{Action: ReadDisclosure}
 	case f.IsAudit:
 		return f.preview()
 	default:

@@ -131,8 +131,3 @@ func IsAllowed(api *url.URL, hosts []string) bool {
 		return api.Scheme == "https" || allowsPlainHTTP
 	})
 }
-
-// OmitsVulnerabilities reports whether a policy keeps the IDs of vulnerabilities out of Git.
-func OmitsVulnerabilities(s *imageupdate.Settings) bool {
-	return ptr.Deref(s.Cluster, candorv1alpha1.ClusterFixes{}).OmitVulnerabilities || ptr.Deref(s.GitOpsRepo, candorv1alpha1.GitOpsRepo{}).OmitVulnerabilities
-}

@@ -151,7 +151,7 @@ func (f Facts) reportRefusedEdit() Decision {
 
 func (f Facts) preview() Decision {
 	step := f.report(candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
-		"The change is in status.pullRequest.diff.", fault.OneLine(f.Edit.Places[0].String(), 400)))
+		"The change is in status.pullRequest.diff. %s", fault.OneLine(f.Edit.Places[0].String(), 400), f.Disclosure.Describe()))
 	step.Action = Preview
 	return step
 }

@@ -261,7 +261,11 @@ func RetractedBody(body, verdict string, omitVulnerabilities bool) string {
 	if !omitVulnerabilities {
 		text += " " + code(verdict)
 	}
+	return replaceText(body, text)
+}
 
+// replaceText keeps only the markers of a body, and what others have appended.
+func replaceText(body, text string) string {
 	own, appended := splitBody(body)
 	return strings.Join(append([]string{text}, markerLine.FindAllString(own, -1)...), "\n\n") + appended
 }

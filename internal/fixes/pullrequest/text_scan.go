@@ -61,24 +61,21 @@ func (d Description) writeSummary(b *strings.Builder) {
 		fmt.Fprintf(b, "**Review this update, because a workload went back from %s.**\n\n", code(cmp.Or(rollback.From.Tag, rollback.From.Digest)))
 	}
 	if imageupdate.IsTradeOff(p) {
-		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
+		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** The scan no longer finds %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added, false)
 		b.WriteString("\n### Change\n\n")
 		return
 	}
 
-	verb := "removes"
-	if p.Unconfirmed != nil {
-		verb = "appears to remove"
-	}
-	fmt.Fprintf(b, "**%s %s %s.** ", subject, verb, d.count(p.Removed))
+	place := strings.ToLower(subject[:1]) + subject[1:]
+	fmt.Fprintf(b, "**In %s, the scan no longer finds %s.** ", place, d.count(p.Removed))
 	switch {
 	case !isEmpty(p.Added):
-		fmt.Fprintf(b, "It adds %s.\n\n", d.count(p.Added))
+		fmt.Fprintf(b, "The update adds %s.\n\n", d.count(p.Added))
 	case !isEmpty(p.AddedSuppressed):
-		b.WriteString("It adds only suppressed vulnerabilities.\n\n")
+		b.WriteString("The update adds only suppressed vulnerabilities.\n\n")
 	default:
-		b.WriteString("The scan found no added vulnerabilities.\n\n")
+		b.WriteString("It found no added vulnerabilities.\n\n")
 	}
 }
 

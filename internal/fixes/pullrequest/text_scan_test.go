@@ -32,8 +32,8 @@ func TestATextStatesTheAgeOfTheImage(t *testing.T) {
 func TestASummaryStatesWhatNeedsAReview(t *testing.T) {
 	const proposal = "status: {proposal: {tag: 1.0.2, verdict: Better, removed: {total: 2}"
 	for name, test := range map[string]struct{ update, want string }{
-		"a plain gain":         {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + "}}", "^\\*\\*`web 1.0.2` removes 2"},
-		"unconfirmed removals": {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + ", unconfirmed: {total: 1}}}", "appears to remove 2"},
+		"a plain gain":         {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + "}}", "^\\*\\*In `web 1.0.2`, the scan no longer finds 2"},
+		"unconfirmed removals": {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + ", unconfirmed: {total: 1}}}", "(?s)does not confirm.*no longer finds 2"},
 		"an earlier rollback": {
 			"spec: {image: {repository: web, tag: 1.0.0}, rollbacks: [{from: {tag: 1.0.1}}]}, " + proposal + "}}", "went back from `1.0.1`",
 		},

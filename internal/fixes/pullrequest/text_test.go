@@ -57,7 +57,7 @@ func TestADescriptionLeadsWithTheGainOrWithTheCostOfATradeOff(t *testing.T) {
 	g, u := NewWithT(t), newFacts("").Update
 	c := u.Status.Proposal
 	c.Removed = &candorv1alpha1.VulnerabilitySet{Total: 20, Exploited: 1, BySeverity: candorv1alpha1.SeverityCounts{High: 20}}
-	g.Expect(Body(Description{Update: u})).To(MatchRegexp(`^\*\*.web 1.0.5. removes 20 vulnerabilities.*1 with known exploits.*no added`))
+	g.Expect(Body(Description{Update: u})).To(MatchRegexp(`^\*\*In .web 1.0.5., the scan no longer finds 20 vulnerabilities.*1 with known exploits.*no added`))
 	c.AddedSuppressed = &candorv1alpha1.VulnerabilitySet{Total: 1}
 	g.Expect(Body(Description{Update: u})).To(And(ContainSubstring("suppressed vulnerabilities: 1"), Not(ContainSubstring("no added"))))
 

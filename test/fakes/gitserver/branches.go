@@ -50,8 +50,8 @@ func (s *Server) push(p *PullRequest, c commit) {
 // setCommit removes the checks, because they belong to the previous commit.
 func (p *PullRequest) setCommit(id string) {
 	p.Commit = id
-	p.Check, p.AppCheck = "", ""
-	p.Runs, p.Statuses = nil, nil
+	p.Check = ""
+	p.Runs = nil
 }
 
 // findMergeBase returns the last commit that a pull request shares with its base branch.

@@ -4,47 +4,30 @@
 package gitserver
 
 import (
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 )
 
-// getStatus has the state "pending" for a commit without statuses.
+// getStatus has the state "pending" because no commit has statuses.
 func (g gitHub) getStatus(r *http.Request) (int, any) {
 	if g.HidesChecks {
 		return http.StatusForbidden, notAccessible
 	}
 
-	states, list := g.findChecks(r.PathValue("id")).statuses, []object{}
-	for i, state := range states {
-		list = append(list, object{"context": fmt.Sprint("status-", i+1), "state": state})
-	}
-	return http.StatusOK, object{"state": combineStates(states), "total_count": len(list), "statuses": selectPage(r, list, 30)}
-}
-
-func combineStates(states []string) string {
-	switch {
-	case slices.Contains(states, "failure"), slices.Contains(states, "error"):
-		return "failure"
-	case len(states) == 0, slices.Contains(states, "pending"):
-		return "pending"
-	default:
-		return "success"
-	}
+	return http.StatusOK, object{"state": "pending", "total_count": 0, "statuses": []object{}}
 }
 
 // listCheckRuns starts with the newest run, and includes those that a later one has replaced.
 func (g gitHub) listCheckRuns(r *http.Request) (int, any) {
 	isFineGrained := r.Header.Get("Authorization") == "Bearer "+FineGrainedToken
-	if g.HidesChecks || (isFineGrained && g.IsPrivate) {
+	if g.HidesChecks || (isFineGrained && g.isPrivate()) {
 		return http.StatusForbidden, notAccessible
 	}
 
-	found := g.findChecks(r.PathValue("id"))
 	list := []object{}
-	for i, run := range slices.Backward(slices.Concat(found.actionsRuns, found.appRuns)) {
+	for i, run := range slices.Backward(g.findRuns(r.PathValue("id"))) {
 		out := formatRun(i+1, run)
 		out["app"], out["started_at"] = object{"id": 1}, time.Unix(run.Start, 0)
 		if run.Conclusion != "" {
@@ -62,7 +45,7 @@ func (g gitHub) listWorkflowRuns(r *http.Request) (int, any) {
 	}
 
 	list := []object{}
-	for i, run := range slices.Backward(g.findChecks(r.URL.Query().Get("head_sha")).actionsRuns) {
+	for i, run := range slices.Backward(g.findRuns(r.URL.Query().Get("head_sha"))) {
 		out := formatRun(i+1, run)
 		out["workflow_id"], out["event"] = run.Workflow, "pull_request"
 		list = append(list, out)
@@ -70,21 +53,14 @@ func (g gitHub) listWorkflowRuns(r *http.Request) (int, any) {
 	return http.StatusOK, object{"total_count": len(list), "workflow_runs": selectPage(r, list, 30)}
 }
 
-// findChecks returns the checks of all pull requests whose latest commit has the given ID.
-func (s *Server) findChecks(id string) (found checks) {
+// findRuns returns the runs of all pull requests whose latest commit has the given ID.
+func (s *Server) findRuns(id string) (found []Run) {
 	for _, p := range s.pulls {
 		if p.Commit == id {
-			found.statuses = append(found.statuses, p.Statuses...)
-			found.actionsRuns = slices.Concat(found.actionsRuns, p.Runs, newRuns("test", p.Check))
-			found.appRuns = append(found.appRuns, newRuns("app", p.AppCheck)...)
+			found = slices.Concat(found, p.Runs, newRuns("test", p.Check))
 		}
 	}
 	return found
-}
-
-type checks struct {
-	statuses             []string
-	actionsRuns, appRuns []Run
 }
 
 // newRuns returns no run for an empty state, and otherwise one.

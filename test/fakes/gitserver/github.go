@@ -26,10 +26,8 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
 			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns, "GET /actions/runs": g.listWorkflowRuns,
 			"GET /pulls/{number}/files": g.listFiles, "POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
-			"GET /pulls/{number}/reviews":       g.listReviews,
-			"PUT /pulls/{number}/merge":         g.merge,
-			"PUT /pulls/{number}/update-branch": g.updateBranch,
-			"POST /issues/{number}/comments":    func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
+			"GET /pulls/{number}/reviews":    g.listReviews,
+			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))
 		}
@@ -64,7 +62,10 @@ func (g gitHub) authorize(handle func(*http.Request) (int, any)) route {
 // getRepository has the permissions of a user, so an App has none.
 func (g gitHub) getRepository(r *http.Request) (int, any) {
 	canPush := g.restriction != ReadOnly && r.Header.Get("Authorization") != "Bearer "+InstallationToken
-	return http.StatusOK, object{"default_branch": "main", "archived": g.restriction == Archived, "permissions": object{"push": canPush}}
+	return http.StatusOK, object{
+		"default_branch": "main", "archived": g.restriction == Archived, "permissions": object{"push": canPush},
+		"private": g.isPrivate(), "visibility": g.visibility,
+	}
 }
 
 func listInstalled(*http.Request) (int, any) {
@@ -210,7 +211,7 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 	}
 	p.State, p.Body = cmp.Or(in.State, p.State), cmp.Or(in.Body, p.Body)
 	out := g.format(p)
-	out["mergeable_state"] = g.getMergeableState(p) // lists omit it
+	out["mergeable_state"] = "clean" // lists omit it
 	return http.StatusOK, out
 }
 
@@ -243,7 +244,7 @@ func (g gitHub) format(p *PullRequest) object {
 	out := object{
 		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft,
 		"head":     object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}},
-		"base":     object{"ref": p.Base, "repo": object{"id": 1, "private": g.IsPrivate}},
+		"base":     object{"ref": p.Base, "repo": object{"id": 1, "private": g.isPrivate()}},
 		"html_url": fmt.Sprintf("%s/%s/%s/pull/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.State == "merged" {

@@ -27,8 +27,6 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"GET /merge_requests/{number}/diffs":     g.listDiffs,
 			"GET /merge_requests/{number}/notes":     g.listNotes,
 			"GET /merge_requests/{number}/reviewers": g.listReviewers,
-			"PUT /merge_requests/{number}/merge":     g.merge,
-			"PUT /merge_requests/{number}/rebase":    g.rebase,
 			"POST /merge_requests/{number}/notes":    func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", " /api/v4/projects/{project}", 1), route(func(r *http.Request, h http.Header) (int, any) {
@@ -66,7 +64,7 @@ func (g gitLab) getProject(*http.Request, http.Header) (int, any) {
 		level = 20
 	}
 	return http.StatusOK, object{
-		"default_branch": "main", "archived": g.restriction == Archived,
+		"default_branch": "main", "archived": g.restriction == Archived, "visibility": g.visibility,
 		"permissions": object{"project_access": object{"access_level": level}, "group_access": nil},
 	}
 }
@@ -196,7 +194,7 @@ func (g gitLab) format(p *PullRequest) object {
 	out := object{
 		"id": 9000 + p.Number, "iid": p.Number, "title": p.Title, "description": strings.TrimSpace(p.Body), "sha": p.Commit,
 		"state": strings.Replace(p.State, "open", "opened", 1), "source_project_id": 1, "target_project_id": 1,
-		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title), "detailed_merge_status": g.getMergeStatus(p),
+		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title),
 		"web_url": fmt.Sprintf("%s/%s/%s/-/merge_requests/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.isFork {

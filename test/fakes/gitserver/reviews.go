@@ -39,7 +39,8 @@ func (p *PullRequest) findVerdicts() map[int64]string {
 	return latest
 }
 
-func (p *PullRequest) hasRequestForChanges() bool {
+// HasRequestForChanges reports whether the latest verdict of a reviewer blocks the pull request.
+func (p *PullRequest) HasRequestForChanges() bool {
 	return slices.Contains(slices.Collect(maps.Values(p.findVerdicts())), ChangesRequested)
 }
 

@@ -52,10 +52,6 @@ type PullRequest struct {
 	Check string
 	// Runs are further runs of GitHub Actions for the latest commit, oldest first.
 	Runs []Run
-	// AppCheck is like Check, for a check run that a service other than GitHub Actions reports. It is never required.
-	AppCheck string
-	// Statuses are the states of the latest commit's statuses on GitHub.
-	Statuses []string
 	// Reviews are the submitted reviews, oldest first.
 	Reviews []Review
 	// isFork is true if the branch is in another repository.
@@ -80,8 +76,6 @@ type Server struct {
 	RefusesDrafts bool
 	// HidesChecks is true for a GitHub token without the permissions for checks and statuses. Set it before the first request.
 	HidesChecks bool
-	// IsPrivate is true for a private repository on GitHub. Set it before the first request.
-	IsPrivate bool
 
 	mu       sync.Mutex
 	blobs    map[string]string
@@ -93,7 +87,7 @@ type Server struct {
 	// protected lists the patterns of the branches that cannot be created.
 	protected        []string
 	restriction      Restriction
-	rules            MergeRules
+	visibility       string
 	hidesNewBranch   bool
 	requests, writes int
 	intercept        func(w http.ResponseWriter, r *http.Request, next http.Handler)
@@ -105,6 +99,7 @@ type Cleaner interface{ Cleanup(stop func()) }
 func start(t Cleaner, files map[string]string, newHandler func(*Server) http.Handler) *Server {
 	s := &Server{blobs: map[string]string{}, trees: map[string]map[string]string{}, commits: map[string]commit{}, branches: map[string]string{}}
 	s.links = map[string]bool{}
+	s.visibility = "private"
 	s.Commit("main", files)
 	handler := newHandler(s)
 	locked := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -231,6 +226,15 @@ func (s *Server) Edit(number int64, change func(*PullRequest)) {
 	defer s.lock()()
 	change(s.pulls[number-1])
 }
+
+// SetVisibility makes the repository "public", "internal" or "private". It starts as private.
+func (s *Server) SetVisibility(visibility string) {
+	defer s.lock()()
+	s.visibility = visibility
+}
+
+// isPrivate is GitHub's field "private", which is true for an internal repository too.
+func (s *Server) isPrivate() bool { return s.visibility != "public" }
 
 // Close closes a pull request.
 func (s *Server) Close(number int64) { s.Edit(number, func(p *PullRequest) { p.State = "closed" }) }

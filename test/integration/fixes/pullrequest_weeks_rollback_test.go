@@ -63,13 +63,13 @@ func (w *weeks) playOwnCommit(ctx context.Context) {
 	s := w.services[w.random.IntN(len(w.services))]
 	s.objection = "rollback with a commit"
 	w.tryAndGoBack(ctx, s, func(earlier string) { w.setTag(s, earlier) })
-	w.runJob(ctx)
+	w.followAdvice(ctx)
 
 	w.discloseAndFix(ctx, s)
 	w.pass(ctx, 24*time.Hour)
 	w.pass(ctx, pollTime)
 	Expect(w.listOpen(s)).To(HaveLen(1), "the later version gets a pull request")
-	w.runJob(ctx)
+	w.followAdvice(ctx)
 
 	w.updateByHand(s)
 	w.pass(ctx, pollTime)
@@ -83,13 +83,13 @@ func (w *weeks) playEnvironments(ctx context.Context) {
 		pin := fmt.Sprintf("images:\n- name: %s/shop\n  newTag: %s\n", s.running.Registry, earlier)
 		w.git.Commit("main", map[string]string{s.overlay: inheritingOverlay + pin})
 	})
-	w.runJob(ctx)
+	w.followAdvice(ctx)
 
 	w.discloseAndFix(ctx, s)
 	w.pass(ctx, 24*time.Hour)
 	w.pass(ctx, pollTime)
 	Expect(w.listOpen(s)).To(HaveLen(2), "the base and the overlay each get a pull request for the later version")
-	w.runJob(ctx)
+	w.followAdvice(ctx)
 
 	w.git.Commit("main", map[string]string{s.overlay: inheritingOverlay})
 	w.setTag(s, s.newest())

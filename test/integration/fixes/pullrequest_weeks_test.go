@@ -6,12 +6,10 @@ package fixes_test
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -28,7 +26,6 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/support/builder"
-	"github.com/candor-dev/candor/test/support/needs"
 )
 
 const (
@@ -64,13 +61,13 @@ type service struct {
 	running           *build
 	// takenBack holds the tags that have run, and that a person has replaced with an earlier one.
 	takenBack sets.Set[string]
-	// beforeMerge is the tag that the job's last merge has replaced, or empty.
+	// beforeMerge is the tag that the last merge has replaced, or empty.
 	beforeMerge string
 	// objection is what a person has done against the updates. It ends when a person sets a version.
 	objection string
 }
 
-// weeks plays publishers, people, CI, a deployer and a scanner around the manager, the plugin and the script that merges fixes.
+// weeks plays publishers, people, CI, a deployer and a scanner around the manager and the plugin.
 type weeks struct {
 	platform
 	random   *rand.Rand
@@ -96,7 +93,6 @@ func startWeeks(ctx context.Context, seed uint64) *weeks {
 		builds: map[string]*build{}, scannedJobs: sets.New[types.UID](), counts: map[string]int{},
 	}
 	w.git.CreateBranch("production")
-	w.git.SetMergeRules(gitserver.MergeRules{RequiresCheck: true, RequiresUpToDate: true, RequiresSquash: true})
 
 	var entries []string
 	for n := range maxAdvisories {
@@ -287,10 +283,8 @@ func (w *weeks) listScanning(ctx context.Context) []candorv1alpha1.ImageUpdate {
 	})
 }
 
-var readyUntil = regexp.MustCompile(`"readyUntil": ?"[^"]+"`)
-
-// runJob lets CI pass, runs the guide's command, and checks each merge against what has truly happened.
-func (w *weeks) runJob(ctx context.Context) {
+// followAdvice lets CI pass, merges what the plugin calls ready, and checks each merge against what has truly happened.
+func (w *weeks) followAdvice(ctx context.Context) {
 	for _, p := range w.git.PullRequests() {
 		w.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = "success" })
 	}
@@ -299,21 +293,12 @@ func (w *weeks) runJob(ctx context.Context) {
 		before[s] = w.tagIn("main", s)
 	}
 
-	// The script reads the real clock. Only the plugin's clock is under test here, so the script gets claims that have not ended.
-	later, err := json.Marshal(time.Now().Add(time.Hour).UTC().Truncate(time.Second))
-	Expect(err).NotTo(HaveOccurred())
-	rows := readyUntil.ReplaceAllString(runPlugin(ctx, "updates", "-A", "-o", "json"), `"readyUntil": `+string(later))
-
+	rows := runPlugin(ctx, "updates", "-A", "-o", "json")
 	w.verifyAdvice(ctx, rows)
-
-	script := exec.CommandContext(ctx, "bash", "../../../config/samples/merge-exploit-fixes.sh", "github", w.git.URL+"/shop/deploy")
-	script.Env = []string{"PATH=" + os.Getenv("PATH"), "GIT_TOKEN=" + gitserver.Token, "ALLOW_NEW=true"}
-	script.Stdin = strings.NewReader(rows)
-	output, _ := script.CombinedOutput()
-	GinkgoWriter.Printf("%s %s", clock.Now().Format(time.DateTime), output)
+	w.mergeReady(rows)
 
 	Expect(w.git.PullRequests()).NotTo(ContainElement(And(HaveField("State", "merged"), HaveField("Base", Not(Equal("main"))))))
-	Expect(w.tagIn("main", w.staging)).To(Equal(before[w.staging]), "the job has changed a base that two environments share")
+	Expect(w.tagIn("main", w.staging)).To(Equal(before[w.staging]), "a merge has changed a base that two environments share")
 	for _, s := range w.listWorkloads() {
 		if tag := w.tagIn("main", s); tag != before[s] {
 			w.verifyMerge(s, s.tags[tag])
@@ -324,7 +309,7 @@ func (w *weeks) runJob(ctx context.Context) {
 
 func (w *weeks) verifyMerge(s *service, merged *build) {
 	w.counts["merge"]++
-	Expect(s.objection).To(BeEmpty(), "the job has overruled a person")
+	Expect(s.objection).To(BeEmpty(), "the advice has overruled a person")
 	Expect(clock.Since(merged.scanned)).To(BeNumerically("<=", 48*time.Hour), "the tag's image has no recent scan")
 	Expect(sets.New(s.running.ids...).HasAll(merged.scannedIDs...)).To(BeTrue(), "the last scan has shown a new exploit")
 }
@@ -337,7 +322,7 @@ func (w *weeks) endOutages(ctx context.Context) {
 	}
 }
 
-// playOutage lets the job run during an outage, in which the fix gets a backdoor or its tag moves.
+// playOutage follows the advice during an outage, in which the fix gets a backdoor or its tag moves.
 func (w *weeks) playOutage(ctx context.Context) {
 	s := w.services[w.random.IntN(len(w.services))]
 	w.discloseAndFix(ctx, s)
@@ -360,7 +345,7 @@ func (w *weeks) playOutage(ctx context.Context) {
 		},
 	})
 	for range 2 {
-		w.runJob(ctx)
+		w.followAdvice(ctx)
 		w.pass(ctx, pollTime)
 	}
 	w.endOutages(ctx)
@@ -377,7 +362,7 @@ func (w *weeks) verifyProgress(ctx context.Context) {
 
 	for range 2*len(w.services) + 1 { // each merge puts the other branches behind
 		w.pass(ctx, pollTime)
-		w.runJob(ctx)
+		w.followAdvice(ctx)
 	}
 	for _, s := range w.services {
 		if s.objection == "" {
@@ -386,9 +371,7 @@ func (w *weeks) verifyProgress(ctx context.Context) {
 	}
 }
 
-var _ = DescribeTable("The job merges fixes on current evidence, and no advice overrules a person", Label("scenario"), func(ctx SpecContext, seed int) {
-	needs.Program(GinkgoTB(), "jq")
-	needs.Program(GinkgoTB(), "curl")
+var _ = DescribeTable("Advice to merge rests on current evidence, and never overrules a person", Label("scenario"), func(ctx SpecContext, seed int) {
 	w := startWeeks(ctx, uint64(seed))
 	DeferCleanup(w.endOutages)
 
@@ -407,7 +390,7 @@ var _ = DescribeTable("The job merges fixes on current evidence, and no advice o
 			}
 
 			w.pass(ctx, pollTime)
-			w.runJob(ctx)
+			w.followAdvice(ctx)
 		}
 	}
 	w.verifyProgress(ctx)

@@ -72,6 +72,27 @@ func (r *Repository) send(method, resource string, in any) []byte {
 	return body
 }
 
+// Publish makes the repository public.
+func (r *Repository) Publish() {
+	r.t.Helper()
+	r.send(http.MethodPatch, "", map[string]any{"private": false})
+}
+
+// Text returns what a visitor can read besides the files: pull requests, comments, branches, and the commits of all pull requests.
+func (r *Repository) Text() string {
+	r.t.Helper()
+	resources := []string{"/pulls?state=all", "/issues/comments", "/branches", "/commits"}
+	for _, pull := range r.PullRequests() {
+		resources = append(resources, fmt.Sprintf("/pulls/%d/commits", pull.Number))
+	}
+
+	var text strings.Builder
+	for _, resource := range resources {
+		text.Write(r.send(http.MethodGet, resource, nil))
+	}
+	return text.String()
+}
+
 // Archive makes the repository read-only.
 func (r *Repository) Archive() {
 	r.t.Helper()

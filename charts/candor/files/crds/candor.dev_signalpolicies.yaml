@@ -365,9 +365,9 @@ spec:
                     minimum: 1
                     type: integer
                   omitVulnerabilities:
-                    description: omitVulnerabilities controls whether pull requests
-                      omit the IDs and packages of vulnerabilities. Use it for public
-                      repositories.
+                    description: |-
+                      omitVulnerabilities controls whether pull requests omit the IDs, packages and severities of vulnerabilities. If it is unset,
+                      Candor omits them unless the Git server reports the repository as private or internal. False includes them even in a public repository.
                     type: boolean
                   owner:
                     description: owner is the user or organization that owns the repository.

@@ -15,10 +15,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -77,44 +75,49 @@ func (c *check) commentOnOthers(ctx context.Context, result *pullrequest.Result)
 	c.record.NeedsComment = false
 	for i := range c.record.Others {
 		other := &c.record.Others[i]
-		comment := c.commentFor(ctx, other)
-		if comment == nil {
+		pull := c.open.find(other.Number)
+		if pull == nil || pullrequest.CommentFor(c.facts(), pull, true) == nil {
 			continue
 		}
 		if err := c.Watchdog.Check(); err != nil {
 			return err
 		}
-		log := c.log(ctx).WithValues("url", withoutSecrets(other.URL), "cause", "it lacked the current verdict")
-		if err := c.addComment(ctx, log, other.Number, comment.Text, comment.IsAmong); err != nil {
+		if err := c.commentOnOther(ctx, other, pull); err != nil {
 			result.Message += explainMissing("a comment to pull request "+other.URL, err)
 			result.IsProvisional = true // the next check must not repeat this message
 			c.record.NeedsComment = true
 			return nil
 		}
-		other.CommentedVersion, other.CommentHash = comment.Version, comment.Hash
 	}
 	return nil
 }
 
-// commentFor omits the vulnerabilities if the policy of any image in the comment does, or cannot be read.
-func (c *check) commentFor(ctx context.Context, other *pullrequest.Other) *pullrequest.VerdictComment {
-	pull := c.open.find(other.Number)
-	if pull == nil || pullrequest.CommentFor(c.facts(), pull, true) == nil {
-		return nil
+func (c *check) commentOnOther(ctx context.Context, other *pullrequest.Other, pull *forge.PullRequest) error {
+	omitsVulnerabilities, err := c.omitsVulnerabilitiesIn(ctx, other)
+	if err != nil {
+		return err
 	}
 
-	omitsVulnerabilities := slices.ContainsFunc(c.facts().Judge(other.URL), func(r *judgment.Row) bool {
-		settings, err := cache.GetFixes(ctx, c.Client, r.Update.Namespace, c.ClusterNamespace)
-		return err != nil || settings == nil || pullrequest.OmitsVulnerabilities(settings)
-	})
-	return pullrequest.CommentFor(c.facts(), pull, omitsVulnerabilities)
+	comment := pullrequest.CommentFor(c.facts(), pull, omitsVulnerabilities)
+	if comment == nil { // the facts include the time, which has passed since the caller has checked
+		return nil
+	}
+	log := c.log(ctx).WithValues("url", withoutSecrets(other.URL), "cause", "it lacked the current verdict")
+	if err := c.addComment(ctx, log, other.Number, comment.Text, comment.IsAmong); err != nil {
+		return err
+	}
+	other.CommentedVersion, other.CommentHash = comment.Version, comment.Hash
+	return nil
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {
 	if !pullrequest.NeedsComment(c.record) {
 		return nil
 	}
-	text, marker := pullrequest.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
+	if err := c.readDisclosure(ctx); err != nil {
+		return err
+	}
+	text, marker := pullrequest.Comment(c.facts(), c.disclosure.Omits())
 	isAmong := func(comments []string) bool {
 		return slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) })
 	}

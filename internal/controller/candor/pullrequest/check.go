@@ -36,6 +36,8 @@ type check struct {
 	wait *pullrequest.Wait
 	fit  pullrequest.Fit
 
+	disclosure pullrequest.Disclosure
+
 	siblings []*candorv1alpha1.ImageUpdate
 	open     *openList
 	// isPullListed is true if pull is from open.
@@ -100,7 +102,7 @@ func (c *check) facts() pullrequest.Facts {
 	f := pullrequest.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
-		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
+		Fit: c.fit, Disclosure: c.disclosure, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
 		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Cluster: c.Cluster,
 	}
 	if c.edit != nil {
@@ -129,6 +131,8 @@ func (c *check) perform(ctx context.Context, step pullrequest.Decision) error {
 		c.drop()
 	case pullrequest.ReadChecks:
 		return c.readChecks(ctx)
+	case pullrequest.ReadDisclosure:
+		return c.readDisclosure(ctx)
 	case pullrequest.FindReopened:
 		return c.findReopened(ctx)
 	case pullrequest.Adopt:

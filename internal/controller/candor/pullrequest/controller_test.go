@@ -252,7 +252,7 @@ func TestLifecycleWithGitea(t *testing.T) {
 	requests = s.Requests()
 	f.expect(u, poll-time.Second, "PullRequestLeftAlone")
 	f.expect(u, time.Second, "PullRequestLeftAlone")
-	f.Expect(s.Requests()).To(Equal(requests+3), "the branch, the pull request and the comments")
+	f.Expect(s.Requests()).To(Equal(requests+4), "the branch, the pull request, the visibility and the comments")
 	f.edit(secret, func() { secret.Data["token"] = []byte(s.Token) })
 	f.Expect(f.expect(u, poll, "PullRequestLeftAlone")).NotTo(ContainSubstring("comment"))
 	f.Expect(u.Status.PullRequest.CommentedCaveat).To(Equal(candorv1alpha1.CaveatRejected))
@@ -515,7 +515,7 @@ func TestAuditModeStoresTheDiff(t *testing.T) {
 	f.Expect(u.Status.PullRequest.Diff).To(HaveSuffix("-        image: web:1.0.0\n+        image: web:1.0.5\n"))
 	f.Expect(f.git.Writes() + len(f.attempts())).To(BeZero())
 	f.edit(f.operating, func() { f.operating.Spec.Mode = candorv1alpha1.ModeActive })
-	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = true })
+	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = new(true) })
 	f.expect(u, 0, "PullRequestOpen")
 	f.Expect(f.git.PullRequests()[0].Body).To(And(ContainSubstring("Removed vulnerabilities: 2"), Not(ContainSubstring("CVE"))))
 }

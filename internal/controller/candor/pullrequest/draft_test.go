@@ -45,7 +45,7 @@ func TestADraftOnGitea(t *testing.T) {
 	f.offer(u, tradeOff("1.0.5", 2))
 	f.expect(u, poll, "PullRequestOpen")
 	f.Expect(u.Status.PullRequest.Draft).To(BeFalse())
-	f.Expect(repository.PullRequests()).To(ConsistOf(HaveField("Body", And(ContainSubstring("removes 3"), HaveSuffix("OPS-12")))))
+	f.Expect(repository.PullRequests()).To(ConsistOf(HaveField("Body", And(ContainSubstring("no longer finds 3"), HaveSuffix("OPS-12")))))
 	repository.Merge(1)
 	f.expect(u, poll, "PullRequestMerged")
 }

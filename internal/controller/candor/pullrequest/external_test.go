@@ -284,7 +284,7 @@ func TestAnExternalPullRequestGetsOneCommentDespiteACrash(t *testing.T) {
 	edits := newEdits()
 	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
 		f, isPublic := newCrashFixture(t, edits), steps%2 == 0
-		f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = isPublic })
+		f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = &isPublic })
 		f.openExternal("1.0.5")
 		u := f.addUpdate("shop", "web")
 		f.steps = steps

@@ -151,7 +151,7 @@ func TestAGroupOfEightGetsOneCommentForEachJudgment(t *testing.T) {
 func TestAGroupRevealsNothingThatANamespaceKeepsToItself(t *testing.T) {
 	f := newFixture(t)
 	policy := f.addNamespace("bank")
-	f.edit(policy, func() { policy.Spec.GitOpsRepo.OmitVulnerabilities = true })
+	f.edit(policy, func() { policy.Spec.GitOpsRepo.OmitVulnerabilities = new(true) })
 	f.openGroup()
 	web := f.addSearched("shop", "web", better("1.0.5", 0))
 	f.settle(0, f.addSearched("bank", "db", rejected("1.0.6")), web)

@@ -211,7 +211,7 @@ func TestATouchedPullRequestGetsOneCommentDespiteACrash(t *testing.T) {
 	edits := newEdits()
 	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
 		f, isPublic := newCrashFixture(t, edits), steps%2 == 0
-		f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = isPublic })
+		f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = &isPublic })
 		u := f.openFor(better("1.0.5", 0))
 		f.git.Commit(u.Status.PullRequest.Branch, map[string]string{"a": "b"})
 		f.judge(u, rejected("1.0.5"))

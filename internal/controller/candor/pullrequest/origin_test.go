@@ -238,7 +238,7 @@ func TestOnlyTheOriginsFilesOfALargeRepositoryAreRead(t *testing.T) {
 	f.edit(f.operating, func() { f.operating.Spec.Mode = candorv1alpha1.ModeAudit })
 	counts := map[string]int{}
 	f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if resource := strings.Split(r.URL.Path, "/")[6:]; resource[0] == "git" {
+		if resource := strings.Split(r.URL.Path+"/", "/")[6:]; resource[0] == "git" {
 			counts[resource[1]+r.URL.RawQuery]++
 		} else {
 			counts[resource[0]]++
@@ -246,7 +246,7 @@ func TestOnlyTheOriginsFilesOfALargeRepositoryAreRead(t *testing.T) {
 		next.ServeHTTP(w, r)
 	})
 	f.expect(f.deploy("east", "apps/east"), 0, "AuditOnly")
-	f.Expect(counts).To(Equal(map[string]int{"ref": 1, "trees": 4, "blobs": 3, "pulls": 1}))
+	f.Expect(counts).To(Equal(map[string]int{"ref": 1, "trees": 4, "blobs": 3, "pulls": 1, "": 1}), "the empty name is the repository, for its visibility")
 }
 
 func TestAPullRequestIsTrackedAfterItsOriginIsGone(t *testing.T) {
@@ -361,7 +361,7 @@ func TestAnApplicationGetsItsValuesFileChanged(t *testing.T) {
 	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("Origin: Argo CD Application `argocd/east`"))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}), "the default branch is recorded")
 	f.clock.Step(day)
-	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 3}), "and is looked up again the next day")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 4}), "and is looked up again the next day, like the visibility")
 }
 
 func TestOnePullRequestChangesSeveralFiles(t *testing.T) {

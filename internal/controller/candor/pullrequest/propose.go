@@ -107,7 +107,7 @@ func (c *check) title(ctx context.Context) (string, error) {
 
 func (c *check) body(ctx context.Context, found manifest.Result) string {
 	return pullrequest.Body(pullrequest.Description{
-		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
+		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.disclosure.Omits(),
 		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page, Workloads: c.listWorkloads(ctx),
 		Explanation: c.readExplanation(ctx), Others: c.record.Others,
 	})

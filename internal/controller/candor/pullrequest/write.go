@@ -21,6 +21,9 @@ func (c *check) revise(ctx context.Context) error {
 	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
 	}
+	if err := c.readDisclosure(ctx); err != nil {
+		return err
+	}
 	previous := c.record.TextHash
 	c.record.TextHash = "" // so that a restarted manager does not take the new text for a user's edit
 	if err := c.save(ctx, nil); err != nil {
@@ -54,9 +57,15 @@ func (c *check) close(ctx context.Context, step pullrequest.Decision) error {
 		return nil
 	}
 
+	if err := c.readDisclosure(ctx); err != nil {
+		return err
+	}
 	body := c.pull.Body
-	if step.Verdict != "" {
-		body = pullrequest.RetractedBody(body, step.Verdict, c.git.Target.Repo.OmitVulnerabilities)
+	switch {
+	case step.Verdict != "":
+		body = pullrequest.RetractedBody(body, step.Verdict, c.disclosure.Omits())
+	case c.disclosure.Omits() && pullrequest.NamesVulnerabilities(body):
+		body = pullrequest.RedactedBody(body)
 	}
 
 	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, pullrequest.ClosedBody(body, step.Cause, c.Clock.Now()))
@@ -83,6 +92,9 @@ func (c *check) replace(ctx context.Context, step pullrequest.Decision) error {
 func (c *check) openPullRequest(ctx context.Context, head string) error {
 	title, err := c.title(ctx)
 	if err != nil {
+		return err
+	}
+	if err := c.readDisclosure(ctx); err != nil {
 		return err
 	}
 	c.record.NeedsLabels = len(c.labels()) > 0
