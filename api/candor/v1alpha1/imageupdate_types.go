@@ -310,6 +310,11 @@ type Candidate struct {
 	// +optional
 	Rollback *WorkloadRollback `json:"rollback,omitempty"`
 
+	// rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+	// has taken it back.
+	// +optional
+	RolloutResult *RolloutResult `json:"rolloutResult,omitempty"`
+
 	// verdict is Better, TradeOff, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
@@ -599,6 +604,8 @@ const (
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
 	// UpdateMerged means that Git has the proposal or the trade-off, but that the vulnerable image still runs.
 	UpdateMerged ImageUpdateState = "Merged"
+	// UpdateRolloutFailed means that a workload does not work with the new version. status.rollouts has the cause.
+	UpdateRolloutFailed ImageUpdateState = "RolloutFailed"
 	// UpdateDeclined means that a user has closed, reverted or rolled back the proposal or the trade-off.
 	UpdateDeclined ImageUpdateState = "Declined"
 	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours. Its pull request can be open.
@@ -675,8 +682,8 @@ type Advice struct {
 
 // ImageUpdateStatus is the current state of an ImageUpdate.
 type ImageUpdateStatus struct {
-	// state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
-	// Obsolete.
+	// state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, RolloutFailed, Declined, TooNew, NoBetterImage, NoCandidates,
+	// Ignored, Unknown or Obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="State"
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`
@@ -752,6 +759,26 @@ type ImageUpdateStatus struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Pull request"
 	// +optional
 	PullRequest *PullRequestStatus `json:"pullRequest,omitempty"`
+
+	// pullRequestHistory lists the latest changes to the state of the image's pull requests, oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	PullRequestHistory []PullRequestEvent `json:"pullRequestHistory,omitempty"`
+
+	// rollouts lists the candidates that have reached the containers, and whether they work, oldest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Rollouts []Rollout `json:"rollouts,omitempty"`
+
+	// failingWorkloads lists the workloads that fail with the vulnerable image, such as "Deployment/web". Their failures do not count
+	// against a new version.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=320
+	FailingWorkloads []string `json:"failingWorkloads,omitempty"`
 
 	// readiness has the dated evidence for merging the open pull request. This field is unset if the pull request needs a person or has an
 	// objection.

@@ -32,6 +32,10 @@ const (
 	ObjectionRolledBack Objection = "RolledBack"
 	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.
 	ObjectionDeclined Objection = "Declined"
+	// ObjectionRolloutFailed means that a workload has failed with the version, in this namespace or in another one of the same policy.
+	ObjectionRolloutFailed Objection = "RolloutFailed"
+	// ObjectionTakenBack means that another namespace of the same policy has rolled the version back, or has reverted it.
+	ObjectionTakenBack Objection = "TakenBack"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
 	ObjectionTradeOff Objection = "TradeOff"
 	// ObjectionUnconfirmedRemovals means that the scanner may not have checked the system packages of the version.
@@ -51,8 +55,8 @@ type PullRequestJudgment struct {
 	URL string `json:"url,omitempty"`
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
-	// status.pullRequest.caveat.
+	// NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and
+	// failed checks are in status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`
 

@@ -315,6 +315,17 @@ type PullRequestStatus struct {
 	// +optional
 	CommentedCaveat Caveat `json:"commentedCaveat,omitempty"`
 
+	// commentedObjection identifies the objections that Candor last stated in a comment, because it could not edit the description. The
+	// format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CommentedObjection string `json:"commentedObjection,omitempty"`
+
+	// deployerFailedBefore is true if Flux or Argo CD was already failing when Candor last saw the pull request open. That failure does
+	// not count against the merged version.
+	// +optional
+	DeployerFailedBefore bool `json:"deployerFailedBefore,omitempty"`
+
 	// checks is the result of the Git server's checks for the open pull request.
 	// +optional
 	Checks *PullRequestChecks `json:"checks,omitempty"`

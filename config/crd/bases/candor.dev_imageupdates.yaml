@@ -1008,6 +1008,31 @@ spec:
                       - time
                       - workload
                       type: object
+                    rolloutResult:
+                      description: |-
+                        rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                        has taken it back.
+                      properties:
+                        otherNamespace:
+                          description: otherNamespace is true if the result is from
+                            another namespace. Only a failure can be from the ImageUpdate's
+                            own namespace.
+                          type: boolean
+                        state:
+                          description: state is Failed, TakenBack or Running.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time of the failure or the rollback,
+                            or since which the version has been running. This field
+                            is unset if it is unknown.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      required:
+                      - state
+                      type: object
                     runningIn:
                       description: |-
                         runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -1312,6 +1337,16 @@ spec:
                   maxLength: 128
                   type: string
                 maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
+              failingWorkloads:
+                description: |-
+                  failingWorkloads lists the workloads that fail with the vulnerable image, such as "Deployment/web". Their failures do not count
+                  against a new version.
+                items:
+                  maxLength: 320
+                  type: string
+                maxItems: 32
                 type: array
                 x-kubernetes-list-type: atomic
               notifiedDigests:
@@ -2107,6 +2142,31 @@ spec:
                     - time
                     - workload
                     type: object
+                  rolloutResult:
+                    description: |-
+                      rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                      has taken it back.
+                    properties:
+                      otherNamespace:
+                        description: otherNamespace is true if the result is from
+                          another namespace. Only a failure can be from the ImageUpdate's
+                          own namespace.
+                        type: boolean
+                      state:
+                        description: state is Failed, TakenBack or Running.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      time:
+                        description: time is the time of the failure or the rollback,
+                          or since which the version has been running. This field
+                          is unset if it is unknown.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - state
+                    type: object
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
@@ -2348,6 +2408,12 @@ spec:
                       in a comment.
                     maxLength: 64
                     type: string
+                  commentedObjection:
+                    description: |-
+                      commentedObjection identifies the objections that Candor last stated in a comment, because it could not edit the description. The
+                      format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   commit:
                     description: commit is the latest commit of the branch when Candor
                       first saw the pull request, or after the server has updated
@@ -2392,6 +2458,11 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  deployerFailedBefore:
+                    description: |-
+                      deployerFailedBefore is true if Flux or Argo CD was already failing when Candor last saw the pull request open. That failure does
+                      not count against the merged version.
+                    type: boolean
                   diff:
                     description: diff shows the lines that the pull request changes.
                     maxLength: 4096
@@ -2456,8 +2527,8 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
-                            status.pullRequest.caveat.
+                            NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and
+                            failed checks are in status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2720,6 +2791,41 @@ spec:
                     - startTime
                     type: object
                 type: object
+              pullRequestHistory:
+                description: pullRequestHistory lists the latest changes to the state
+                  of the image's pull requests, oldest first.
+                items:
+                  description: PullRequestEvent records that a pull request has reached
+                    a state.
+                  properties:
+                    state:
+                      description: state is Open, Merged, Reverted, Declined or Closed.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    time:
+                      description: time is the time when Candor saw the state.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    url:
+                      description: url is the address of the pull request.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    version:
+                      description: version is the tag or the chart version that the
+                        pull request sets.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - state
+                  - time
+                  - url
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               readiness:
                 description: |-
                   readiness has the dated evidence for merging the open pull request. This field is unset if the pull request needs a person or has an
@@ -2861,6 +2967,98 @@ spec:
                 required:
                 - retryTime
                 type: object
+              rollouts:
+                description: rollouts lists the candidates that have reached the containers,
+                  and whether they work, oldest first.
+                items:
+                  description: Rollout is the deployment of a candidate to one container.
+                  properties:
+                    cause:
+                      description: cause is Crash, ImagePull, Deadline or Deployer.
+                        It is set together with failureTime.
+                      maxLength: 64
+                      type: string
+                    chartVersion:
+                      description: chartVersion is the version of the Helm chart that
+                        sets the new image, if a chart sets it.
+                      maxLength: 128
+                      type: string
+                    container:
+                      description: container is the container that had the vulnerable
+                        image.
+                      properties:
+                        container:
+                          description: container is the name of the container.
+                          maxLength: 253
+                          type: string
+                        finding:
+                          description: finding is the name of the Finding.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        kind:
+                          description: kind is the kind of the workload.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        name:
+                          description: name is the name of the workload.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - finding
+                      - kind
+                      - name
+                      type: object
+                    digest:
+                      description: digest is the digest of the new image.
+                      maxLength: 160
+                      minLength: 1
+                      type: string
+                    endTime:
+                      description: endTime is the time when Candor saw that the workload
+                        has left the version.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    failureTime:
+                      description: failureTime is the time when Candor saw the rollout
+                        fail. It stays if the workload recovers.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    readyTime:
+                      description: readyTime is the time since which the workload
+                        has run the version with ready Pods.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startTime:
+                      description: startTime is the time when Candor first saw the
+                        rollout.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    state:
+                      description: state is Starting, Running or Failed. A failure
+                        ends only when the workload runs the version with ready Pods.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    tag:
+                      description: tag is the tag of the new image.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - container
+                  - digest
+                  - startTime
+                  - state
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               scan:
                 description: scan is the most recent scan of the candidates.
                 properties:
@@ -2941,8 +3139,8 @@ spec:
                 type: string
               state:
                 description: |-
-                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
-                  Obsolete.
+                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, RolloutFailed, Declined, TooNew, NoBetterImage, NoCandidates,
+                  Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -3647,6 +3845,31 @@ spec:
                     required:
                     - time
                     - workload
+                    type: object
+                  rolloutResult:
+                    description: |-
+                      rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                      has taken it back.
+                    properties:
+                      otherNamespace:
+                        description: otherNamespace is true if the result is from
+                          another namespace. Only a failure can be from the ImageUpdate's
+                          own namespace.
+                        type: boolean
+                      state:
+                        description: state is Failed, TakenBack or Running.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      time:
+                        description: time is the time of the failure or the rollback,
+                          or since which the version has been running. This field
+                          is unset if it is unknown.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - state
                     type: object
                   runningIn:
                     description: |-
