@@ -50,6 +50,7 @@ var _ = Describe("Restoring a backup as documented", func() {
 		follow("Pause Candor", "Back up")
 		expectPaused(ctx)
 		kubectl(ctx, "-n", namespace, "delete", "signalpolicies,findings", "--all")
+		dir += "/candor-backup-*" // the shell expands the name of the only backup
 		follow("Restore", "Resume Candor")
 		waitForManager(ctx, namespace)
 

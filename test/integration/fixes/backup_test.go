@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -39,6 +40,8 @@ type move struct {
 	// images holds the image of each workload.
 	images map[string]candorv1alpha1.Artifact
 	dir    string
+	// backup is the folder to restore.
+	backup string
 }
 
 // newMove stops the suite's manager until the end of the spec.
@@ -125,11 +128,22 @@ func (m *move) follow(ctx context.Context, headings ...string) {
 	for _, heading := range headings {
 		var block docs.Block
 		Expect(blocks).To(ContainElement(HaveField("Heading", heading), &block))
-		m.shell(ctx, block.Script())
+		script := block.Script()
+		if heading == "Restore" {
+			script = "cd " + m.backup + "\n" + script
+		}
+		m.shell(ctx, script)
 		if strings.Contains(block.Script(), "kubectl delete pod") {
 			m.replacePod(ctx)
 		}
 	}
+}
+
+func (m *move) listBackups() []string {
+	GinkgoHelper()
+	folders, err := filepath.Glob(filepath.Join(m.dir, "candor-backup-*"))
+	Expect(err).NotTo(HaveOccurred())
+	return folders
 }
 
 // replacePod restarts the manager with the controllers that the ConfigMap candor-settings leaves on. As in an installation without Fleet
@@ -214,7 +228,13 @@ var _ = It("moves to another cluster by the commands of the backup page", Label(
 	Expect(record).To(And(HaveLen(4), HaveKeyWithValue("declined", HaveLen(1))))
 
 	By("backing up with and without ConfigMaps")
-	m.follow(ctx, "Back up", "Pause Candor", "Back up")
+	m.follow(ctx, "Back up")
+	m.follow(ctx, "Pause Candor")
+	earlier := m.listBackups()
+	m.follow(ctx, "Back up")
+	added := slices.DeleteFunc(m.listBackups(), func(folder string) bool { return slices.Contains(earlier, folder) })
+	Expect(added).To(HaveLen(1))
+	m.backup = added[0]
 
 	expectQuietRestore := func() {
 		GinkgoHelper()
@@ -235,12 +255,12 @@ var _ = It("moves to another cluster by the commands of the backup page", Label(
 
 	By("repairing a cluster in which Candor has started without the backup")
 	running.Stop()
-	m.shell(ctx, "kubectl delete -f candor-backup/policies.json -f candor-backup/records.json")
+	m.shell(ctx, "cd "+m.backup+" && kubectl delete -f policies.json -f records.json")
 	m.createPolicies(ctx)
 	restart(ctx, nil)
 	await(0, func() map[string]any { return m.record(ctx) }).Should(HaveKeyWithValue("shop", Not(BeComparableTo(record["shop"]))))
-	m.follow(ctx, "Pause Candor")
-	m.deleteJobs(ctx) // in place of the garbage collector
+	m.follow(ctx, "Pause Candor", "Back up") // which must not overwrite the backup to restore
+	m.deleteJobs(ctx)                        // in place of the garbage collector
 	expectQuietRestore()
 
 	By("announcing only a new CVE, and still closing its own pull request")
