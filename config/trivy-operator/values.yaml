@@ -14,10 +14,9 @@ excludeNamespaces: >-
   openshift-user-workload-monitoring
 
 operator:
-  # OpenShift's global pull secret, without which images from registry.redhat.io are not scanned. A missing Secret is ignored.
-  # Trivy also offers an image's credentials to the registry of its Java database. Name a Secret with a dedicated account instead, or set
-  # trivy.javaDbRegistry to your own mirror.
-  privateRegistryScanSecretsNames: {openshift-config: pull-secret}
+  # A pull Secret for images whose workloads have none, such as those from registry.redhat.io. Trivy also offers an image's credentials to
+  # the registry of its Java database, so use a dedicated account, and never OpenShift's global pull secret. See docs/operations/openshift.md.
+  # privateRegistryScanSecretsNames: {trivy-system: redhat-registry}
   # Large images and the Java database need more than the default of 5 minutes. Candor waits 15 minutes for the scan of a candidate.
   scanJobTimeout: 14m
   scanJobsConcurrentLimit: 5

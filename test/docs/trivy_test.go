@@ -51,3 +51,11 @@ func TestTrivyOperatorScansOperatorsButNotOpenShiftItself(t *testing.T) {
 	}
 	g.Expect(excluded).To(ConsistOf("openshift-etcd", "openshift-kube-apiserver"))
 }
+
+// Trivy offers an image's credentials to the public registry of its Java database.
+func TestTrivyOperatorGetsNoPullSecretByDefault(t *testing.T) {
+	g := NewWithT(t)
+	var values struct{ Operator map[string]any }
+	g.Expect(yaml.Unmarshal(readTrivyValues(t), &values)).To(Succeed())
+	g.Expect(values.Operator).To(And(HaveKey("scanJobTimeout"), Not(HaveKey("privateRegistryScanSecretsNames"))))
+}
