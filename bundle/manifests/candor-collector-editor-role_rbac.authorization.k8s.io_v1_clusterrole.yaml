@@ -24,3 +24,11 @@ rules:
   - collectors/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - collectors/stack
+  verbs:
+  - create
+  - delete
+  - update

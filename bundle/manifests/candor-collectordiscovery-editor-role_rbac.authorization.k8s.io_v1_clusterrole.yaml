@@ -24,3 +24,11 @@ rules:
   - collectordiscoveries/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - collectordiscoveries/stack
+  verbs:
+  - create
+  - delete
+  - update

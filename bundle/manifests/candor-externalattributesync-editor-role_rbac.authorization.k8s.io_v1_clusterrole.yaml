@@ -24,3 +24,11 @@ rules:
   - externalattributesyncs/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - externalattributesyncs/stack
+  verbs:
+  - create
+  - delete
+  - update

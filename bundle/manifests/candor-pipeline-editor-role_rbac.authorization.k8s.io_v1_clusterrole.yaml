@@ -24,3 +24,11 @@ rules:
   - pipelines/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - pipelines/stack
+  verbs:
+  - create
+  - delete
+  - update

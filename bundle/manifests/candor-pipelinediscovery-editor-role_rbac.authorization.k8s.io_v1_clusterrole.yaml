@@ -24,3 +24,11 @@ rules:
   - pipelinediscoveries/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - pipelinediscoveries/stack
+  verbs:
+  - create
+  - delete
+  - update

@@ -24,3 +24,11 @@ rules:
   - remoteattributepolicies/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - remoteattributepolicies/stack
+  verbs:
+  - create
+  - delete
+  - update

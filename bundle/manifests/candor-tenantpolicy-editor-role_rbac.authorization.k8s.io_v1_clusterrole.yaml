@@ -24,3 +24,11 @@ rules:
   - tenantpolicies/status
   verbs:
   - get
+- apiGroups:
+  - fleetmanagement.grafana.com
+  resources:
+  - tenantpolicies/stack
+  verbs:
+  - create
+  - delete
+  - update

@@ -81,7 +81,7 @@ controllers:
     enabled: true
   tenantPolicy:
     # Enforce TenantPolicies.
-    enabled: false
+    enabled: true
 
 fixes:
   # Allow the `spec.fixes` of ClusterSignalPolicies. In the release's namespace, Candor can then create Jobs that cannot start, and read the

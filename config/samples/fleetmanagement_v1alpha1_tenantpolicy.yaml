@@ -1,4 +1,4 @@
-# Restricts which Fleet Management resources a team can create. Requires the --enable-tenant-policy-enforcement flag.
+# Restricts which Fleet Management resources a team can create.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: TenantPolicy
 metadata:

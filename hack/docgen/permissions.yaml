@@ -53,7 +53,7 @@ batch/jobs create,delete: Request scans of newer images. An admission policy all
 admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA bundle into the webhook configuration.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.
 metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize clients of the metrics endpoint.
-authorization.k8s.io/subjectaccessreviews create: If --enforce-cross-namespace-discovery-authz is set, check the permissions of users who create discovery resources.
+authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create discoveries, ExternalAttributeSyncs and read-only copies of pipelines.
 /namespaces get: Identify the cluster by the UID of the kube-system namespace.
 /namespaces get,list,watch: Match namespace labels against namespace selectors.
 fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update read-only copies. Create and delete Pipelines for a PipelineDiscovery.

@@ -37,6 +37,7 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 	}}
 	if f.pipelines != nil {
 		o.Names = f.pipelines
+		o.Originals = f.pipelines
 		if mode := options.WebhookRemoteValidate; mode != remoteOff {
 			o.Checker, o.Enforce = f.pipelines, mode == remoteEnforce
 		}
@@ -48,9 +49,8 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 	if err != nil {
 		return o, err
 	}
-	if options.AuthorizeDiscoveries {
-		o.Access = uncached
-	}
+	o.Access = uncached
+	o.AllowsAnyTarget = !options.AuthorizeDiscoveries
 	if f.tenancy == nil {
 		return o, nil
 	}

@@ -80,7 +80,11 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, source certificateS
 	log := b.mgr.GetLogger().WithName("setup")
 	if b.webhooks = !source.isEmpty(); !b.webhooks {
 		log.Info("Admission webhooks disabled", "cause", source.reason)
-		return b.checkOptionsWithoutWebhooks()
+		if b.options.isEnabled("pipeline") || b.options.isEnabled("collector") {
+			log.Info("Without the admission webhooks, Candor checks no permissions of the authors of Fleet Management resources, "+
+				"and enforces only TenantPolicies with spec.namespaceSelector", "remedy", "set --webhook-cert-secret or --webhook-cert-path")
+		}
+		return nil
 	}
 	log.Info("Admission webhooks enabled", "certificate", source.String(), "cause", source.reason)
 	c.OnChange = b.newCertificateChangeHandler()
@@ -100,19 +104,6 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, source certificateS
 	})
 	if err != nil {
 		return fmt.Errorf("adding /readyz/webhooks: %w", err)
-	}
-	return nil
-}
-
-// checkOptionsWithoutWebhooks returns an error if an option requires the webhooks. If an option works only partially without the webhooks,
-// it logs a message instead.
-func (b *builder) checkOptionsWithoutWebhooks() error {
-	if b.options.Fleet.AuthorizeDiscoveries {
-		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks; set --webhook-cert-secret or --webhook-cert-path")
-	}
-	if b.options.Fleet.EnforceTenantPolicies {
-		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector will not be enforced because the admission webhooks are disabled",
-			"remedy", "set --webhook-cert-secret or --webhook-cert-path")
 	}
 	return nil
 }

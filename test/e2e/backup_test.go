@@ -64,11 +64,7 @@ var _ = Describe("Restoring a backup as documented", func() {
 			needs.Variables(GinkgoTB(), "E2E_CATALOG")
 			createBundle(ctx, current, "")
 			subscribe(ctx, current)
-
-			const admission = "dist/release-files/admission.yaml"
-			run(ctx, "make", "release-files")
-			cleanup(func(ctx SpecContext) { kubectl(ctx, "-n", system, "delete", "--ignore-not-found", "-f", admission) })
-			kubectl(ctx, "-n", system, "apply", "-f", admission)
+			applyAdmissionFile(ctx)
 		}),
 		Entry("with Helm", func(ctx context.Context) {
 			deleteLater(reportCRD)

@@ -36,6 +36,8 @@ const (
 	// installStep is the heading in olm.md under which a user applies olmFile.
 	installStep = "2. Install the operator"
 	olmFile     = "dist/release-files/olm.yaml"
+	// admissionFile is written by "make release-files".
+	admissionFile = "dist/release-files/admission.yaml"
 )
 
 // scorecardResult is the result of one test in the output of "operator-sdk scorecard".
@@ -101,7 +103,7 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(ContainSubstring("/tmp/k8s-webhook-server/serving-certs"))
 	})
 
-	It("prevents users with the edit role from changing Pipelines after the documented hardening steps", func(ctx SpecContext) {
+	It("lets the guide's administrator change Pipelines, but no user with the role edit or admin", func(ctx SpecContext) {
 		const (
 			team     = "restricted-team"
 			pipeline = `{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
@@ -109,25 +111,35 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		)
 		kubectl(ctx, "create", "namespace", team)
 		kubectl(ctx, "-n", team, "create", "rolebinding", "jane", "--clusterrole=edit", "--user=jane")
+		kubectl(ctx, "-n", team, "create", "rolebinding", "omar", "--clusterrole=admin", "--user=omar")
 		try := func(args string) string {
 			return runWithInput(ctx, pipeline, "bash", "-c", `"$0" -n "$1" $2 -f - 2>&1 || true`, kubectlName(), team, args)
 		}
 		beCreated, beDenied := ContainSubstring("/logs created"), ContainSubstring("ValidatingAdmissionPolicy 'candor-fleet-access'")
 		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beCreated)
 
-		runShell(ctx, documentedScripts("hardening", "With OLM")[0])
-		cleanup(func(ctx SpecContext) {
-			kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", "candor-fleet-access")
-		})
+		By("applying admission.yaml")
+		applyAdmissionFile(ctx)
 		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beDenied)
-		Expect(try("create --dry-run=server --as=jane --as-group=fleet-admins")).To(beCreated)
+		Eventually(try).WithArguments("create --dry-run=server --as=omar").Should(beDenied)
+		Expect(try("create --dry-run=server --as=jane --as-group=fleet-admins")).To(beDenied)
 		Expect(try("create --dry-run=server --as=system:serviceaccount:" + system + ":candor-controller-manager")).To(beCreated)
-		Expect(try("create")).To(beCreated)
+		Expect(try("create --dry-run=server")).To(beCreated)
+
+		By("granting the permission as the guide does")
+		commands := documentedScripts("olm", "Enable Fleet Management")
+		cleanup(func(ctx SpecContext) {
+			kubectl(ctx, "delete", "clusterrolebinding", "candor-fleet-admins", "--ignore-not-found")
+		})
+		runShell(ctx, commands[0])
+		Eventually(try).WithArguments("create --as=ines --as-group=fleet-admins").Should(beCreated)
+		Expect(run(ctx, "bash", "-euc", commands[1])).To(ContainSubstring(team))
 		Expect(try("label team=a --as=jane")).To(beDenied)
 		Expect(try("delete --as=jane")).To(beDenied)
 
 		By("checking that the policy does not block namespace deletion")
 		kubectl(ctx, "delete", "namespace", team, "--timeout=2m")
+		kubectl(ctx, "-n", system, "delete", "-f", admissionFile) // the next specs expect it to be missing, even with E2E_KEEP
 	})
 
 	It("names an operator's Subscription and the InstallPlan that awaits approval, and approves nothing", func(ctx SpecContext) {
@@ -233,6 +245,18 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		waitForCSV(ctx, current)
 	})
 
+	It("fails the check while the Pipeline controller runs without the admission policy", func(ctx SpecContext) {
+		installPlugin(ctx)
+		// Other parts fail too, because the cluster has no scanner.
+		check := func(ctx context.Context) string {
+			return run(ctx, "bash", "-c", `"$0" candor check 2>&1 || true`, kubectlName())
+		}
+		Expect(check(ctx)).To(And(MatchRegexp(`(?m)^Fleet Management +failed `), ContainSubstring("candor-fleet-access")))
+
+		applyAdmissionFile(ctx)
+		Expect(check(ctx)).To(MatchRegexp(`(?m)^Fleet Management +unused `))
+	})
+
 	It("reports the required Kubernetes version on an older cluster", func(ctx SpecContext) {
 		const future = "9.0.0"
 		createBundle(ctx, future, current)
@@ -259,6 +283,14 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(kubectl(ctx, "get", "namespace", system, "--ignore-not-found")).To(BeEmpty())
 	})
 })
+
+// applyAdmissionFile applies this version's admission.yaml until the end of the spec.
+func applyAdmissionFile(ctx context.Context) {
+	GinkgoHelper()
+	run(ctx, "make", "release-files")
+	cleanup(func(ctx SpecContext) { kubectl(ctx, "-n", system, "delete", "--ignore-not-found", "-f", admissionFile) })
+	kubectl(ctx, "-n", system, "apply", "-f", admissionFile)
+}
 
 // expectAccessToOwnSecrets checks that OLM has created the bundle's Role in the manager's namespace, and has not widened it.
 func expectAccessToOwnSecrets(ctx context.Context, namespace string) {

@@ -26,7 +26,7 @@ import (
 const releasedDir = "bin/released"
 
 var _ = Describe("An upgrade by Subscription from the released commit", Label("upgrade"), func() {
-	It("keeps the Findings, their history and their Suppressions, and passes the check without a further command", func(ctx SpecContext) {
+	It("keeps the Findings, their history and their Suppressions, and passes the check with the new admission.yaml", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_RELEASED_IMG", "E2E_CATALOG")
 		releasedImage := os.Getenv("E2E_RELEASED_IMG")
 		from, to := bundleVersion(releasedDir+"/bundle"), bundleVersion("bundle")
@@ -72,6 +72,7 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 
 		By("upgrading to " + to)
 		createBundle(ctx, to, from)
+		applyAdmissionFile(ctx)
 		serveCatalog(ctx, from, to)
 		waitForCSV(ctx, to)
 		waitUntilAvailable(ctx)

@@ -186,7 +186,7 @@ const (
 	// ReasonParseError means that the policy is invalid. Until the policy is fixed, Candor rejects requests from the policy's subjects and
 	// does not apply resources in the selected namespaces.
 	ReasonParseError = "ParseError"
-	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is not set.
+	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is false.
 	ReasonNotEnforced = "NotEnforced"
 	// ReasonTenantForbidden means that the resource's spec violates a TenantPolicy that applies to its namespace.
 	ReasonTenantForbidden = "TenantForbidden"

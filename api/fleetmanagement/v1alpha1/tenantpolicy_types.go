@@ -125,8 +125,8 @@ type TenantPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
-// --enable-tenant-policy-enforcement flag is set.
+// TenantPolicy limits how tenants can use Fleet Management resources. Candor checks the requests of the policy's subjects, and all
+// resources in the namespaces that the policy selects.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmtp,categories={candor,fleet-management},scope=Cluster

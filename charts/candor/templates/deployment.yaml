@@ -166,9 +166,9 @@ spec:
           value: "false"
         {{- end }}
         {{- end }}
-        {{- if .Values.controllers.tenantPolicy.enabled }}
+        {{- if not .Values.controllers.tenantPolicy.enabled }}
         - name: CANDOR_ENABLE_TENANT_POLICY_ENFORCEMENT
-          value: "true"
+          value: "false"
         {{- end }}
         {{- with .Values.fleetManagement.apiRatePerSecond }}
         - name: CANDOR_FLEET_API_RPS

@@ -39,8 +39,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
-          --enable-tenant-policy-enforcement flag is set.
+          TenantPolicy limits how tenants can use Fleet Management resources. Candor checks the requests of the policy's subjects, and all
+          resources in the namespaces that the policy selects.
         properties:
           apiVersion:
             description: |-

@@ -1861,8 +1861,8 @@ spec:
         path: ignoredProviders
       version: v1alpha1
     - description: |-
-        TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
-        --enable-tenant-policy-enforcement flag is set.
+        TenantPolicy limits how tenants can use Fleet Management resources. Candor checks the requests of the policy's subjects, and all
+        resources in the namespaces that the policy selects.
       displayName: Tenant policy
       kind: TenantPolicy
       name: tenantpolicies.fleetmanagement.grafana.com
@@ -2026,8 +2026,8 @@ spec:
 
     ### 2. Apply the admission policies
 
-    An OLM bundle cannot contain these policies, which keep teams from editing their deadlines. Apply them in the operator's namespace.
-    OpenShift's console installs Candor in `candor-system`:
+    An OLM bundle cannot contain these policies, which keep teams from editing their deadlines and from reconfiguring Grafana's collectors.
+    Apply them in the operator's namespace. OpenShift's console installs Candor in `candor-system`:
 
     ```
     kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.0.0/admission.yaml
@@ -2084,8 +2084,8 @@ spec:
     certificates that its Pod serves, every other Secret needs a Role that you create.
     The [permissions reference](https://github.com/candor-dev/candor/blob/main/docs/reference/rbac.md) explains each permission.
 
-    Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
+    Grafana Fleet Management is off by default, because only the admission policies keep users with the `edit` role from reconfiguring
+    a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:

@@ -1,6 +1,8 @@
 # The release file admission.yaml. It names no namespace, so "kubectl apply -n" selects the manager's.
 resources:
 - ../../records
+- fleet_access_policy.yaml
+- fleet_access_policy_binding.yaml
 - ../../scan-jobs
 - ../../fixes/rbac
 

@@ -97,13 +97,13 @@ func wasMirror(p *fleetmanagementv1alpha1.Pipeline) bool {
 	return ready.Reason == fleetmanagementv1alpha1.ReasonReadOnly || ready.Reason == fleetmanagementv1alpha1.ReasonMirrorEdited
 }
 
-// findMirrored returns the pipeline that p mirrors. The ID in p's annotation takes precedence over the ID in p's status. If neither is set,
-// findMirrored looks up the pipeline by name.
+// findMirrored returns the pipeline that p mirrors.
 func (s *PipelineSyncer) findMirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
-	if id := cmp.Or(p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Status.ID); id != "" {
-		return s.Inventory.Get(id)
+	original := pipelines.OriginalOf(p)
+	if original.ID != "" {
+		return s.Inventory.Get(original.ID)
 	}
-	if named := s.Inventory.Named(s.effectiveName(p)); len(named) > 0 {
+	if named := s.Inventory.Named(original.Name); len(named) > 0 {
 		return named[0], true
 	}
 	return fleetclient.Pipeline{}, false

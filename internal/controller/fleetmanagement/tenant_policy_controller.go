@@ -112,7 +112,7 @@ func (s *TenantPolicySyncer) formatMessage(p *fleetmanagementv1alpha1.TenantPoli
 	}
 	switch {
 	case !s.Enforced:
-		return message + " once --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."
+		return message + ", but has no effect because --enable-tenant-policy-enforcement is false."
 	case p.Spec.NamespaceSelector == nil:
 		return message + ". Without spec.namespaceSelector, the policy does not apply to existing resources."
 	default:

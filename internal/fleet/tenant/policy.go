@@ -4,8 +4,7 @@
 // Package tenant checks admission requests and existing resources against TenantPolicies.
 //
 // Both checks are needed. Webhooks can identify the user but cannot check existing objects, and controllers can check every object but
-// cannot identify the user. If a policy forbids a change, the controller keeps the previous state. Enforcement is disabled by default for
-// compatibility with fleet-management-operator.
+// cannot identify the user. If a policy forbids a change, the controller keeps the previous state.
 //
 //   - Without allowedAttributes and collectorMatchers, a tenant could change any collector's attributes so that the collector receives
 //     other tenants' pipelines.

@@ -39,16 +39,8 @@ func checkPause(c *Cluster, check *Check) {
 		return
 	}
 
-	namespace, container := managerContainer(c)
-	var settings map[string]string
-	for _, configMap := range c.Settings.Items {
-		if configMap.Namespace == namespace {
-			settings = configMap.Data
-		}
-	}
-
 	for _, controller := range []string{"report", "finding"} {
-		value, source := readSetting("enable-"+controller+"-controller", container, settings)
+		value, source := c.managerSetting("enable-" + controller + "-controller")
 		if isEnabled, err := strconv.ParseBool(strings.TrimSpace(value)); err == nil && !isEnabled {
 			check.add(Failed, "", fmt.Sprintf("Candor is paused and updates no Findings, because %s is false. "+
 				`To enable all controllers again, follow "Resume Candor" in docs/operations/backup.md, and remove any such flag or variable.`, source))
@@ -57,8 +49,16 @@ func checkPause(c *Cluster, check *Check) {
 	}
 }
 
-// readSetting returns the value that the manager uses for a flag, and describes where it is set.
-func readSetting(flag string, container corev1.Container, settings map[string]string) (value, source string) {
+// managerSetting returns the value that the manager uses for a flag, and describes where it is set.
+func (c *Cluster) managerSetting(flag string) (value, source string) {
+	namespace, container := managerContainer(c)
+	var settings map[string]string
+	for _, configMap := range c.Settings.Items {
+		if configMap.Namespace == namespace {
+			settings = configMap.Data
+		}
+	}
+
 	for _, arg := range slices.Backward(container.Args) {
 		if name, text, _ := strings.Cut(strings.TrimLeft(arg, "-"), "="); name == flag {
 			return text, "the Deployment's flag --" + flag

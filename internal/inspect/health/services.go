@@ -70,10 +70,11 @@ func checkLLM(c *Cluster, check *Check) {
 // idleFleetReasons are the reasons of a resource that has no effect, although nothing has failed.
 var idleFleetReasons = []string{
 	fleetmanagementv1alpha1.ReasonPaused, fleetmanagementv1alpha1.ReasonDryRun, fleetmanagementv1alpha1.ReasonNoMatch,
-	fleetmanagementv1alpha1.ReasonNotRegistered,
+	fleetmanagementv1alpha1.ReasonNotRegistered, fleetmanagementv1alpha1.ReasonNotEnforced,
 }
 
 func checkFleet(c *Cluster, check *Check) {
+	checkFleetAccess(c, check)
 	check.addGap(c.Fleet.Gap)
 	for _, r := range c.Fleet.Items {
 		s := subject{r.Kind + " " + strings.TrimPrefix(r.Namespace+"/"+r.Name, "/"), r.Generation, r.Status.Conditions}

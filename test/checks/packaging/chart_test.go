@@ -127,6 +127,13 @@ func splitManifest(t *testing.T, manifest string) objects {
 	return all
 }
 
+func TestTenantPoliciesAreEnforcedUnlessAValueDisablesThat(t *testing.T) {
+	const variable = "CANDOR_ENABLE_TENANT_POLICY_ENFORCEMENT"
+	g := NewWithT(t)
+	g.Expect(managerEnv(mustRender(t, ""))).NotTo(HaveKey(variable), "a variable would override the settings ConfigMap")
+	g.Expect(managerEnv(mustRender(t, "controllers: {tenantPolicy: {enabled: false}}"))).To(HaveKeyWithValue(variable, "false"))
+}
+
 // kustomize builds the given directories under config/ and merges the resulting objects.
 func kustomize(t *testing.T, dirs ...string) objects {
 	t.Helper()
@@ -233,7 +240,7 @@ func TestValuesFromOtherChartsAreAccepted(t *testing.T) {
 			HaveKeyWithValue("CANDOR_FLEET_API_RPS", "5"),
 			HaveKeyWithValue("CANDOR_FLEET_API_BURST", "20"),
 			HaveKeyWithValue("CANDOR_ENABLE_EXTERNAL_SYNC_CONTROLLER", "false"),
-			HaveKeyWithValue("CANDOR_ENABLE_TENANT_POLICY_ENFORCEMENT", "true"),
+			Not(HaveKey("CANDOR_ENABLE_TENANT_POLICY_ENFORCEMENT")),
 			Not(HaveKey("CANDOR_ENABLE_COLLECTOR_CONTROLLER")),
 		))
 		g.Expect(rendered).To(HaveKey("PrometheusRule candor-controller-manager-rules"))

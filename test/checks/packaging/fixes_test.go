@@ -36,7 +36,9 @@ func TestWithoutFixesOnlyTheSecretForSinksIsReadable(t *testing.T) {
 // The same names let the release file replace the resources of those who applied the directories.
 func TestTheReleaseFileForAdmissionReplacesTwoDirectories(t *testing.T) {
 	g, file := NewWithT(t), kustomize(t, "release/admission")
-	g.Expect(slices.Collect(maps.Keys(file))).To(ConsistOf(slices.Collect(maps.Keys(kustomize(t, "records", "fixes")))))
+	want := slices.Collect(maps.Keys(kustomize(t, "records", "fixes")))
+	want = append(want, "ValidatingAdmissionPolicy candor-fleet-access", "ValidatingAdmissionPolicyBinding candor-fleet-access")
+	g.Expect(slices.Collect(maps.Keys(file))).To(ConsistOf(want))
 }
 
 func TestReleaseFilesForAllClustersNameNoNamespace(t *testing.T) {

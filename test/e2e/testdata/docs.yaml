@@ -329,7 +329,6 @@ pages:
   after: |
     kubectl delete networkpolicies -n candor-system --all
     kubectl delete configmap candor-settings -n candor-system
-    kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding candor-fleet-access
 
 - files: docs/operations/upgrade.md
   before:

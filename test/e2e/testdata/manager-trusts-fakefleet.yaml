@@ -1,4 +1,4 @@
-# A patch for the manager's Deployment. The manager trusts fakefleet's certificate, polls it frequently, enforces TenantPolicies, and allows
+# A patch for the manager's Deployment. The manager trusts fakefleet's certificate, polls it frequently, and allows
 # ExternalAttributeSyncs to fetch from private networks. The certificate is in a ConfigMap because the credentials Secret is created later.
 spec:
   template:
@@ -10,8 +10,6 @@ spec:
         - {name: CANDOR_DRIFT_INTERVAL, value: 5s}
         - {name: CANDOR_COLLECTOR_POLL_INTERVAL, value: 5s}
         - {name: CANDOR_EXTERNAL_SOURCE_ALLOW_CIDRS, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16"}
-        - {name: CANDOR_ENABLE_TENANT_POLICY_ENFORCEMENT, value: "true"}
-        - {name: CANDOR_ENFORCE_CROSS_NAMESPACE_DISCOVERY_AUTHZ, value: "true"}
         volumeMounts:
         - {name: fleet-ca, mountPath: /etc/candor/fleet-ca, readOnly: true}
       volumes:

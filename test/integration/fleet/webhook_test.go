@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"connectrpc.com/connect"
+	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
@@ -268,7 +269,6 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		GinkgoHelper()
 		env = newEnvironment(ctx)
 		env.enableControllers()
-		env.options.Fleet.AuthorizeDiscoveries = true
 		for _, c := range change {
 			c(env)
 		}
@@ -292,11 +292,44 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
 	})
 
-	It("is allowed by default", func(ctx SpecContext) {
+	It("is allowed if the check is disabled", func(ctx SpecContext) {
 		env, target := start(ctx, func(env *environment) { env.options.Fleet.AuthorizeDiscoveries = false })
 		user := newEditor(ctx, "carl", env.namespace)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))).Should(Succeed())
 	})
+})
+
+var _ = It("admits a read-only copy or a sync only from a user who may read its original or its Secret", func(ctx SpecContext) {
+	env := newEnvironment(ctx)
+	env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
+	original := examplePipeline(env.namespace)
+	cluster.Create(ctx, original)
+	eventually(env, func() string {
+		Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(original), original)).To(Succeed())
+		return original.Status.ID
+	}).ShouldNot(BeEmpty())
+
+	other := env.namespace + "-other"
+	cluster.CreateNamespace(ctx, other)
+	user := newEditor(ctx, "dora", other)
+	mirror := examplePipeline(other)
+	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
+	Eventually(dryRunCreate(ctx, user, mirror)).Should(MatchError(match.Substrings("spec: Forbidden: dora", "get pipelines/example", env.namespace)))
+
+	By("removing the ownership metadata, which fleet-management-operator does not write")
+	env.fleet.EditPipeline(original.Status.ID, func(p *pipelinev1.Pipeline) { p.Metadata = nil })
+	Expect(dryRunCreate(ctx, user, mirror)()).To(MatchError(ContainSubstring("get pipelines/example")))
+
+	grantEdit(ctx, "dora", env.namespace)
+	Eventually(dryRunCreate(ctx, user, mirror)).Should(Succeed())
+	mirror.Spec.Name = "missing"
+	Expect(dryRunCreate(ctx, user, mirror)()).To(MatchError(ContainSubstring("does not exist")))
+	Expect(dryRunCreate(ctx, cluster.Client, mirror)()).To(Succeed())
+
+	sync := exampleSync(other, "region", []string{"team=a"}, nil)
+	sync.Spec.Source.SecretRef = &fleetmanagementv1alpha1.SecretReference{Name: "cmdb"}
+	Expect(dryRunCreate(ctx, user, sync)()).To(MatchError(ContainSubstring("get secrets/cmdb")))
+	Expect(dryRunCreate(ctx, cluster.Client, sync)()).To(Succeed())
 })
 
 var _ = Describe("The webhooks with TenantPolicies", func() {
@@ -306,7 +339,6 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		GinkgoHelper()
 		env := newEnvironment(ctx)
 		env.enableControllers()
-		env.options.Fleet.EnforceTenantPolicies = true
 		env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		return env
 	}
@@ -381,7 +413,6 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 	It("accept requests from the manager", func(ctx SpecContext) {
 		env := newCollectorEnvironment(ctx)
 		env.enableControllers("pipeline", "collector", "policy", "tenant-policy", "collector-discovery", "pipeline-discovery")
-		env.options.Fleet.EnforceTenantPolicies = true
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		machines := rbacv1.Subject{Kind: rbacv1.GroupKind, Name: "system:serviceaccounts"}
@@ -416,7 +447,6 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 	It("reject all requests if the TenantPolicies cannot be listed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.enableControllers()
-		env.options.Fleet.EnforceTenantPolicies = true
 		env.wrapTransport = failRequests("tenantpolicies")
 		env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		err := dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace))()

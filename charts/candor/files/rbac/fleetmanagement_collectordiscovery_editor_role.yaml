@@ -11,3 +11,7 @@ rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [collectordiscoveries/status]
   verbs: [get]
+# With OLM, the admission policy candor-fleet-access requires this permission.
+- apiGroups: [fleetmanagement.grafana.com]
+  resources: [collectordiscoveries/stack]
+  verbs: [create, delete, update]

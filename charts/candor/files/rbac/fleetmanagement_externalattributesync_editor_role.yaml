@@ -11,3 +11,7 @@ rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [externalattributesyncs/status]
   verbs: [get]
+# With OLM, the admission policy candor-fleet-access requires this permission.
+- apiGroups: [fleetmanagement.grafana.com]
+  resources: [externalattributesyncs/stack]
+  verbs: [create, delete, update]

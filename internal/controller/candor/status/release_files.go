@@ -9,7 +9,7 @@ import "k8s.io/apimachinery/pkg/util/version"
 // test/checks/packaging compares it with the released commits. The file shared-page.yaml has no entry, because it names the image of its
 // version.
 var UnchangedSince = map[string]string{
-	"admission.yaml":  "0.5.0",
+	"admission.yaml":  "0.14.0",
 	"monitoring.yaml": "0.12.0",
 	"openshift.yaml":  "0.12.0",
 }

@@ -6,6 +6,7 @@ package v1alpha1
 import (
 	"context"
 	"fmt"
+	"path"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
@@ -36,37 +37,66 @@ type targetAccess[T client.Object] struct {
 }
 
 // authorizer returns a function that checks the requesting user's permission in a discovery's target namespace. The function rejects the
-// discovery if the permission is missing or cannot be verified. If o.Access is nil, authorizer returns nil.
+// discovery if the permission is missing or cannot be verified. If the check is disabled, authorizer returns nil.
 func (a targetAccess[T]) authorizer(o Options) authorizeFunc[T] {
-	if o.Access == nil {
+	if o.Access == nil || o.AllowsAnyTarget {
 		return nil
 	}
 	return func(ctx context.Context, old, obj T) (field.ErrorList, error) {
 		target := a.target(obj)
-		if target == "" || target == obj.GetNamespace() || !isNew(old) && equality.Semantic.DeepEqual(a.spec(old), a.spec(obj)) {
+		isUnchanged := !isNew(old) && equality.Semantic.DeepEqual(a.spec(old), a.spec(obj))
+		if target == "" || target == obj.GetNamespace() || isUnchanged {
 			return nil, nil
 		}
-		request, err := admission.RequestFromContext(ctx)
-		if err != nil {
-			return nil, newCheckError("the requesting user", err)
-		}
-		review := &authorizationv1.SubjectAccessReview{Spec: newReviewSpec(request.UserInfo)}
-		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-			Namespace: target, Verb: "create", Group: fleetmanagementv1alpha1.GroupVersion.Group,
-			Version: fleetmanagementv1alpha1.GroupVersion.Version, Resource: a.resource,
-		}
-		ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
-		defer cancel()
-		if err := o.Access.Create(ctx, review); err != nil {
-			return nil, newCheckError(fmt.Sprintf("whether %s has permission to create %s in namespace %s", request.UserInfo.Username, a.resource, target), err)
-		}
-		if review.Status.Allowed && !review.Status.Denied {
-			return nil, nil
-		}
-		return field.ErrorList{field.Forbidden(specPath.Child("targetNamespace"), fmt.Sprintf(
-			"%s must have permission to create %s in namespace %s: request a Role in that namespace, or remove targetNamespace",
-			request.UserInfo.Username, a.resource, target))}, nil
+
+		permission := fleetPermission("create", a.resource, target, "")
+		return require(ctx, o.Access, permission, specPath.Child("targetNamespace"), "request a Role in that namespace, or remove targetNamespace")
 	}
+}
+
+// permission is a request that a user may be allowed to send. An empty namespace or name stands for all.
+type permission authorizationv1.ResourceAttributes
+
+func fleetPermission(verb, resource, namespace, name string) permission {
+	version := fleetmanagementv1alpha1.GroupVersion
+	return permission{Verb: verb, Group: version.Group, Version: version.Version, Resource: resource, Namespace: namespace, Name: name}
+}
+
+// String returns a phrase such as "get secrets/cmdb in namespace team-a".
+func (p permission) String() string {
+	action := p.Verb + " " + path.Join(p.Resource, p.Name)
+	if p.Namespace == "" {
+		return action + " in all namespaces"
+	}
+	return action + " in namespace " + p.Namespace
+}
+
+// require returns a violation with the remedy unless the requesting user has the permission.
+func require(ctx context.Context, access Access, p permission, at *field.Path, remedy string) (field.ErrorList, error) {
+	user, isAllowed, err := review(ctx, access, p)
+	if err != nil || isAllowed {
+		return nil, err
+	}
+	return field.ErrorList{field.Forbidden(at, fmt.Sprintf("%s must have permission to %s: %s", user, p, remedy))}, nil
+}
+
+// review returns the requesting user's name, and whether that user has the permission.
+func review(ctx context.Context, access Access, p permission) (user string, isAllowed bool, err error) {
+	request, err := admission.RequestFromContext(ctx)
+	if err != nil {
+		return "", false, newCheckError("the requesting user", err)
+	}
+	user = request.UserInfo.Username
+
+	ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
+	defer cancel()
+
+	result := &authorizationv1.SubjectAccessReview{Spec: newReviewSpec(request.UserInfo)}
+	result.Spec.ResourceAttributes = (*authorizationv1.ResourceAttributes)(&p)
+	if err := access.Create(ctx, result); err != nil {
+		return user, false, newCheckError(fmt.Sprintf("whether %s has permission to %s", user, p), err)
+	}
+	return user, result.Status.Allowed && !result.Status.Denied, nil
 }
 
 func newReviewSpec(user authenticationv1.UserInfo) authorizationv1.SubjectAccessReviewSpec {

@@ -25,6 +25,6 @@ func externalAttributeSyncValidator(o Options) validator[*fleetmanagementv1alpha
 		validate: func(old, obj *fleetmanagementv1alpha1.ExternalAttributeSync) ([]string, field.ErrorList) {
 			return validation.ExternalAttributeSync(old, obj, o.Options)
 		},
-		authorize: []authorizeFunc[*fleetmanagementv1alpha1.ExternalAttributeSync]{syncTenancy.authorizer(o)},
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.ExternalAttributeSync]{syncTenancy.authorizer(o), secretAuthorizer(o)},
 	}
 }

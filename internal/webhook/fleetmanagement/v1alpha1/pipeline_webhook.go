@@ -38,7 +38,7 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 		validate: func(old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
 			return validation.Pipeline(old, obj, o.Options)
 		},
-		authorize: []authorizeFunc[*fleetmanagementv1alpha1.Pipeline]{pipelineTenancy.authorizer(o)},
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.Pipeline]{pipelineTenancy.authorizer(o), mirrorAuthorizer(o)},
 		validateExternal: func(ctx context.Context, old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
 			warnings, errs := validateRemotely(ctx, old, obj, o)
 			return append(warnings, checkName(ctx, old, obj, o.Names)...), errs

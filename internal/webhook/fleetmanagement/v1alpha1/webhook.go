@@ -44,8 +44,13 @@ type Options struct {
 	Tenancy Tenancy
 	// Self is the manager's username. TenantPolicies do not apply to this user.
 	Self string
-	// Access checks the user's permissions in the target namespace of a discovery resource. If it is nil, permissions are not checked.
+	// Access checks that users may themselves read and create what Candor would read and create for them. If it is nil, permissions are
+	// not checked.
 	Access Access
+	// AllowsAnyTarget exempts the target namespaces of discoveries from that check.
+	AllowsAnyTarget bool
+	// Originals finds the Pipelines that mirrors would show. If it is nil, mirrors are not checked.
+	Originals Originals
 }
 
 // authorizeFunc checks whether the requesting user may create or update an object, and returns any violations. For a new object, the old
