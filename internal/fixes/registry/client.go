@@ -9,9 +9,7 @@ import (
 	"crypto/sha256"
 	"net/http"
 	"strconv"
-	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/singleflight"
@@ -19,8 +17,6 @@ import (
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
@@ -33,11 +29,9 @@ const (
 	maxPauses = 1024
 	// maxCachedImages is the maximum number of images whose platforms and dates the Client remembers.
 	maxCachedImages = 1024
-	// maxPageRetries is how often the request for a later page of tags is repeated after HTTP 429.
-	maxPageRetries = 3
 )
 
-// Client sends requests to registries. It limits their rate, and sends none while a registry is rate limiting it.
+// Client sends requests to registries. It limits their rate, and slows down or pauses if a registry refuses them.
 type Client struct {
 	// Mirrors and Identity must not change after the first call of Open.
 	Mirrors  Mirrors
@@ -49,9 +43,11 @@ type Client struct {
 	limiter   *rate.Limiter
 	// pauses maps accounts to the time when their rate limit ends.
 	pauses *lru.LRUExpireCache
-	// pageRetryDelay is the time between two requests for a throttled page of tags.
-	pageRetryDelay time.Duration
-	tags           *sizedcache.Cache[string, tagList]
+	// paces maps the accounts that a registry has just refused to a *rate.Limiter for their requests.
+	paces *lru.LRUExpireCache
+	// paceInterval is the time between two requests of such an account.
+	paceInterval time.Duration
+	tags         *sizedcache.Cache[string, tagList]
 	// images holds the results of ReadImage, each of which costs a pull.
 	images   *sizedcache.Cache[string, Image]
 	listings singleflight.Group
@@ -69,46 +65,9 @@ type account struct {
 func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(code string)) *Client {
 	return &Client{
 		transport: transport, clock: c, count: count, limiter: rate.NewLimiter(requestsPerSecond, requestBurst),
-		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), pageRetryDelay: 2 * time.Second,
+		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), paces: lru.NewLRUExpireCacheWithClock(maxPauses, c), paceInterval: paceInterval,
 		tags: sizedcache.New[string, tagList](maxCachedTagBytes), images: sizedcache.New[string, Image](maxCachedImages),
 		searches: sizedcache.New[string, *sharedSearch](maxSharedSearches),
-	}
-}
-
-type accountTransport struct {
-	*Client
-	account account
-	// pulls receives the limit from each response.
-	pulls *atomic.Pointer[pulls]
-}
-
-// RoundTrip implements http.RoundTripper.
-func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, error) {
-	if until, isPaused := t.pauses.Get(t.account); isPaused {
-		return nil, t.rateLimited(until.(time.Time).Sub(t.clock.Now()))
-	}
-	// ECR Public throttles long lists, but only for a moment.
-	isLaterPage := strings.HasSuffix(request.URL.Path, "/tags/list") && request.URL.Query().Has("last")
-	for retries := 0; ; retries++ {
-		response, err := t.send(request)
-		if err == nil {
-			t.pulls.Store(parsePulls(response.Header))
-		}
-		if err != nil || response.StatusCode != http.StatusTooManyRequests {
-			return response, err
-		}
-		_ = response.Body.Close()
-		requested := fault.RetryAfter(response.Header.Get("Retry-After"), t.clock.Now())
-		if !isLaterPage || retries == maxPageRetries || requested > t.pageRetryDelay {
-			delay := cmp.Or(requested, retryDelay)
-			t.pauses.Add(t.account, t.clock.Now().Add(delay), delay)
-			return nil, t.rateLimited(delay)
-		}
-		select {
-		case <-time.NewTimer(t.pageRetryDelay).C:
-		case <-request.Context().Done():
-			return nil, request.Context().Err()
-		}
 	}
 }
 
@@ -123,11 +82,4 @@ func (c *Client) send(request *http.Request) (*http.Response, error) {
 	}
 	c.count(strconv.Itoa(response.StatusCode))
 	return response, nil
-}
-
-func (t accountTransport) rateLimited(delay time.Duration) error {
-	f := newFault(candorv1alpha1.ReasonRegistryRateLimited,
-		"%s is rate limiting requests. Wait, or set spec.fixes.registrySecretRef to use an account with a higher limit.", t.account.registry)
-	f.After = max(delay, time.Minute)
-	return f
 }

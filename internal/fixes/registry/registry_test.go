@@ -29,7 +29,9 @@ func setUp(t *testing.T) (*registryserver.Server, *Client, *clocktesting.FakeClo
 	server, clock := registryserver.Start(), clocktesting.NewFakeClock(time.Now())
 	t.Cleanup(server.Close)
 	server.AddTags("web", "1.0.0")
-	return server, NewClient(http.DefaultTransport, clock, func(string) {}), clock
+	c := NewClient(http.DefaultTransport, clock, func(string) {})
+	c.paceInterval = 0
+	return server, c, clock
 }
 
 func newSecret(dockerConfig []byte) PullSecret {
@@ -87,7 +89,11 @@ func TestErrorsHaveARemedyAndNoResponseBody(t *testing.T) {
 			_, err := listTags(t, c, server, nil)
 			g.Expect(err).To(And(HaveField("Reason", reason), HaveField("After", retryDelay)), "%d for %s", status, failing)
 			g.Expect(err.Error()).To(And(MatchRegexp(`registrySecretRef|Check the registry`), Not(ContainSubstring("hunter2"))))
-			g.Expect(server.Requests()).To(BeNumerically("<=", 3), "the library does not retry")
+			maxRequests := 3
+			if status == http.StatusTooManyRequests {
+				maxRequests += maxRetries
+			}
+			g.Expect(server.Requests()).To(BeNumerically("<=", maxRequests), "the library does not retry")
 		}
 	}
 }
@@ -189,10 +195,9 @@ func TestTagListsAreSharedOnlyWithTheSameCredentials(t *testing.T) {
 }
 
 func TestAThrottledPageIsRequestedAgain(t *testing.T) {
-	for _, refusals := range []int32{maxPageRetries, maxPageRetries + 1} {
+	for _, refusals := range []int32{maxRetries, maxRetries + 1} {
 		g := NewWithT(t)
 		server, c, _ := setUp(t)
-		c.pageRetryDelay = 0
 		for i := range 1200 {
 			server.AddTags("web", fmt.Sprint("1.0.", i))
 		}
@@ -204,12 +209,12 @@ func TestAThrottledPageIsRequestedAgain(t *testing.T) {
 			}
 			return isThrottled
 		})
-		if refusals > maxPageRetries {
+		if refusals > maxRetries {
 			g.Expect(listTags(t, c, server, nil)).Error().To(HaveField("Reason", candorv1alpha1.ReasonRegistryRateLimited))
 		} else {
 			g.Expect(listTags(t, c, server, nil)).To(HaveLen(1200))
 		}
-		g.Expect(attempts.Load()).To(BeEquivalentTo(maxPageRetries + 1))
+		g.Expect(attempts.Load()).To(BeEquivalentTo(maxRetries + 1))
 	}
 }
 
