@@ -22,7 +22,7 @@ import (
 const knativeService = "Service"
 
 // FindOwner returns the resource from which an operator or OLM creates u's first workload, or nil if there is none. The owner of an
-// add-on is the cluster's provider.
+// add-on is the cluster's provider, and that of an image that a trigger sets is the ImageStreamTag.
 func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Owner, error) {
 	get := readOnce(r.get)
 	switch isProvided, err := runsOnlyInAddOns(ctx, get, u); {
@@ -52,7 +52,10 @@ func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (
 	}
 
 	owner := ownerOf(workload)
-	if owner == nil || !owner.IsOLM || owner.Kind == imageupdate.KindClusterExtension {
+	if owner == nil {
+		return findTrigger(workload, c.Container), nil
+	}
+	if !owner.IsOLM || owner.Kind == imageupdate.KindClusterExtension {
 		return owner, nil
 	}
 	owner.Subscription, err = r.findSubscription(ctx, *owner)

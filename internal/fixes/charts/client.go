@@ -159,6 +159,7 @@ func (c *Client) Resolve(ctx context.Context, source Source, selector string) (V
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
+	selector = strings.ReplaceAll(selector, "_", "+") // the tag of an OCI chart has an underscore for the plus sign
 	if IsExact(selector) || strings.HasPrefix(selector, "sha256:") {
 		return r.find(ctx, selector)
 	}

@@ -278,3 +278,13 @@ func TestAnEndlessDownloadTimesOut(t *testing.T) {
 	})
 	f.Expect(f.Archive(t.Context(), f.web, "1.0.0")).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, "did not end in time"))
 }
+
+func TestAnOCIChartIsFoundByItsTagAndWithoutItsBuild(t *testing.T) {
+	f := setUp(t, "1.0.1+up5.0.3", "1.0.2+a", "1.0.2+b")
+	for _, selector := range []string{"1.0.1_up5.0.3", "1.0.1"} {
+		f.Expect(f.Resolve(t.Context(), f.pushed, selector)).To(HaveField("Version", "1.0.1+up5.0.3"), selector)
+	}
+	for _, selector := range []string{"1.0.1_up5.0.4", "1.0.2"} {
+		f.Expect(f.Resolve(t.Context(), f.pushed, selector)).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "does not have version"), selector)
+	}
+}

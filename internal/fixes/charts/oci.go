@@ -9,6 +9,7 @@ import (
 	"errors"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -94,7 +95,24 @@ func (r ociRepository) find(ctx context.Context, version string) (Version, error
 			return Version{Version: version, Digest: digest}, nil
 		}
 	}
-	return Version{}, r.source.missingVersion(version)
+	return r.findBuild(ctx, version)
+}
+
+// findBuild returns the only version that adds build metadata to the given one. Flux reports the version of an OCIRepository without it.
+func (r ociRepository) findBuild(ctx context.Context, version string) (Version, error) {
+	if strings.Contains(version, "+") {
+		return Version{}, r.source.missingVersion(version)
+	}
+
+	versions, err := r.list(ctx, sharedFor)
+	if err != nil {
+		return Version{}, err
+	}
+	builds := slices.DeleteFunc(versions, func(v Version) bool { return !strings.Contains(v.Version, "+") || !IsSame(v.Version, version) })
+	if len(builds) != 1 {
+		return Version{}, r.source.missingVersion(version)
+	}
+	return r.find(ctx, builds[0].Version)
 }
 
 func (r ociRepository) download(ctx context.Context, v Version) ([]byte, error) {

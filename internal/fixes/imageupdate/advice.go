@@ -32,6 +32,8 @@ type Owner struct {
 	IsProvider bool
 	// IsInjector is true if the workload Name only stands in for injected containers, so that their image is scanned.
 	IsInjector bool
+	// IsTrigger is true for an ImageStreamTag from which a trigger of OpenShift sets the image.
+	IsTrigger bool
 	// IsOLM is true for a ClusterServiceVersion or a ClusterExtension.
 	IsOLM bool
 	// Subscription is nil unless OLM has installed the operator from one that Candor can read.
@@ -51,6 +53,10 @@ func AdviseOwner(o Owner) *candorv1alpha1.Advice {
 	if o.IsInjector {
 		return newAdvice(candorv1alpha1.AdviceChangeResource,
 			"Upgrade the mesh or webhook that injects the image, restart its workloads, and then set the new image in %s %s.", o.Kind, o.Name)
+	}
+	if o.IsTrigger {
+		return newAdvice(candorv1alpha1.AdviceChangeResource, "Build or import a fixed image as %s %s/%s. "+
+			"Candor cannot edit the image, because a trigger sets it from that tag, and would undo a change to the workload.", o.Kind, o.Namespace, o.Name)
 	}
 	if o.IsOLM {
 		return adviseOLM(o)

@@ -48,7 +48,11 @@ func (e *experiment) proposeChart(ctx context.Context, q ChartQuery) (Result, er
 		return Result{}, err
 	}
 	before := Image{Repository: current.Name, Tag: current.Version, Digest: current.Digest}
-	after := before.replacedBy(Image{Tag: spellLike(q.Proposed.Version, current.Version), Digest: q.Proposed.Digest})
+	version := spellLike(q.Proposed.Version, current.Version)
+	if isSelectedByTag(r, current) { // a tag cannot contain a plus sign
+		version = strings.ReplaceAll(version, "+", "_")
+	}
+	after := before.replacedBy(Image{Tag: version, Digest: q.Proposed.Digest})
 	if before.Digest != "" && !digestPattern.MatchString(after.Digest) {
 		return Result{}, refuse(NotEditable, "%s pins the digest of chart %s. Change it to version %s yourself.", r, current.Name, q.Proposed.Version)
 	}
@@ -108,6 +112,18 @@ func spellLike(version, example string) string {
 		return "v" + strings.TrimPrefix(version, "v")
 	}
 	return strings.TrimPrefix(version, "v")
+}
+
+// isSelectedByTag reports whether Git names an OCI chart by its tag, as an OCIRepository does. Other resources name its version.
+func isSelectedByTag(r root, chart render.Chart) bool {
+	if !strings.HasPrefix(chart.Repository, "oci://") {
+		return false
+	}
+
+	isInGit := slices.ContainsFunc(r.Parents, func(o render.Object) bool { return o.Kind == deployer.KindOCIRepository })
+	isInCluster := slices.ContainsFunc(r.source.Related, func(o render.Resource) bool { return o["kind"] == deployer.KindOCIRepository })
+	isInline := slices.ContainsFunc(r.source.Chain, func(o render.Resource) bool { return deployer.Read[deployer.HelmRelease](o).HasInlineSource() })
+	return isInGit || isInCluster || isInline || strings.Contains(chart.Version, "_")
 }
 
 // findChart returns the deployed chart as Git names it.

@@ -4,6 +4,7 @@
 package manifest_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
@@ -68,5 +69,33 @@ func TestAChartIsNotEditedWithoutProof(t *testing.T) {
 		},
 	} {
 		NewWithT(t).Expect(proposeChart(t, all)).To(And(HaveField("Message", ContainSubstring(message)), HaveField("Edits", BeEmpty())))
+	}
+}
+
+func TestTheTagOfAChartHasAnUnderscoreBeforeItsBuild(t *testing.T) {
+	withTag := func(tag string) files {
+		return files{"a.yaml": helmRelease("chartRef: {kind: OCIRepository, name: charts}, values: {tag: 1.27.1}") + "---\n" +
+			fluxSource("OCIRepository", "url: 'oci://example.com/proxy', ref: {tag: "+tag+"}")}
+	}
+	for name, test := range map[string]struct {
+		all           files
+		current, want string
+	}{
+		"a tag with a build":    {withTag("1.27.1_up3"), "1.27.1+up3", "1.27.5_up4"},
+		"a tag without a build": {withTag("1.27.1"), "1.27.1", "1.27.5_up4"},
+		"a version":             {releaseOf("1.27.1+up3", "tag: 1.27.1"), "1.27.1+up3", "1.27.5+up4"},
+	} {
+		g, repository := NewWithT(t), newRepository(t, test.all)
+		repository.Fetch = func(ctx context.Context, chart render.Chart) ([]byte, error) {
+			chart.Version = strings.ReplaceAll(chart.Version, "_", "+")
+			return fetch(ctx, chart)
+		}
+		sources, _, err := manifest.FindSources(t.Context(), repository, newQuery())
+		g.Expect(sources, err).To(HaveLen(1), name)
+
+		result, err := manifest.ProposeChart(t.Context(), repository, manifest.ChartQuery{
+			Source: sources[0], Current: render.Chart{Name: "proxy", Version: test.current}, Proposed: render.Chart{Name: "proxy", Version: "1.27.5+up4"},
+		})
+		g.Expect(result, err).To(HaveField("Image.Tag", test.want), "%s: %s", name, result.Message)
 	}
 }

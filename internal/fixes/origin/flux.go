@@ -63,8 +63,11 @@ func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructu
 // findKustomization also looks for the Kustomization that applies the origin, because the origin's own spec can set an image.
 func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
 	found, resource, err := f.readKustomization(ctx, o)
-	if found == nil || err != nil {
+	if err != nil {
 		return found, err
+	}
+	if found == nil {
+		return nil, checkResourceSet(o)
 	}
 	parent, _, err := f.readKustomization(ctx, resource)
 	switch {
@@ -76,6 +79,18 @@ func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructu
 		found.addStages(parent, resource.Object["spec"])
 	}
 	return found, nil
+}
+
+// checkResourceSet returns a problem if the labels of o name a ResourceSet of Flux Operator, whose templates Candor cannot render. The
+// labels need no confirmation, because they lead to no repository.
+func checkResourceSet(o *unstructured.Unstructured) error {
+	const prefix = "resourceset.fluxcd.controlplane.io/"
+	set := Ref{"ResourceSet", o.GetLabels()[prefix+"namespace"], o.GetLabels()[prefix+"name"]}
+	if set.Name == "" {
+		return nil
+	}
+	return problemf(candorv1alpha1.ReasonOriginNotSupported,
+		"Change the version in the resources or inputs of %s yourself. It generates %s, and Candor cannot edit a ResourceSet.", set, refOf(o))
 }
 
 // isOutdated reports whether a generation in a status is set, and belongs to an earlier spec.
@@ -308,5 +323,10 @@ func (c *Chart) locateOCI(source deployer.SourceSpec, resource Ref, field string
 
 	c.locate(source.OCIChart(), resource, versionField)
 	c.Version = cmp.Or(c.Version, "latest")
-	c.Deployed, _, _ = strings.Cut(c.Deployed, "+") // Flux appends the digest
+
+	// Flux reports the version with a part of the digest in the place of its build metadata, which a tag has after an underscore.
+	c.Deployed, _, _ = strings.Cut(c.Deployed, "+")
+	if version, build, hasBuild := strings.Cut(c.Version, "_"); hasBuild && strings.TrimPrefix(version, "v") == strings.TrimPrefix(c.Deployed, "v") {
+		c.Deployed += "+" + build
+	}
 }
