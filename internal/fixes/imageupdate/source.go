@@ -6,6 +6,7 @@ package imageupdate
 import (
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -32,6 +33,29 @@ func ParseSource(stated string) string {
 		return "https://" + path.Join(host, segments[0], segments[1])
 	}
 	return address
+}
+
+// IsSourceOf reports whether a result of ParseSource is named like an image's repository. An image inherits the labels of its base, and
+// ko and Buildah also copy its annotations, so any other address can be that of the base.
+func IsSourceOf(repository, source string) bool {
+	simplify := strings.NewReplacer("-", "", "_", "", ".", "").Replace
+	_, project := splitSource(simplify(strings.ToLower(source)))
+	if len(project) < 2 {
+		return false
+	}
+	owner, projectName := project[0], project[len(project)-1]
+
+	image := strings.Split(simplify(repository), "/")
+	namespaces, imageName := image[:len(image)-1], image[len(image)-1]
+
+	// A team's image is often named like its base, so the owner must match too. Docker's official images have no owner in their names.
+	hasOwner := len(namespaces) > 0 && !slices.Contains(namespaces, "library")
+	if hasOwner && !slices.Contains(namespaces, owner) {
+		return false
+	}
+
+	// One project can publish several images, as store does with store-api, and docker-web can be the project of web.
+	return slices.Contains(namespaces, projectName) || strings.HasPrefix(imageName, projectName) || strings.HasSuffix(projectName, imageName)
 }
 
 // ReleasesOf returns the releases page for a result of ParseSource on github.com or gitlab.com, and otherwise an empty string.

@@ -31,3 +31,15 @@ func TestOnlyAPlainAddressIsASource(t *testing.T) {
 		NewWithT(t).Expect(ParseSource(stated)).To(BeEmpty(), stated)
 	}
 }
+
+func TestTheSourceOfABaseIsNotThatOfTheImage(t *testing.T) {
+	for pair, want := range map[string]bool{
+		"shop/web Shop/Web": true, "shop/store-api shop/store": true, "shop/store/api shop/store": true, "web shop/web": true,
+		"cache/shop/web shop/web": true, "argoproj/argocd argoproj/argo-cd": true, "library/nginx nginx/docker-nginx": true,
+		"shop/web chainguard-images/images": false, "shop/web shop/base": false, "shop/nginx nginx/docker-nginx": false,
+		"web nginx/docker-nginx": false, "library/ghost nodejs/docker-node": false, "shop/web shop": false,
+	} {
+		repository, project, _ := strings.Cut(pair, " ")
+		NewWithT(t).Expect(IsSourceOf(repository, "https://github.com/"+project)).To(Equal(want), pair)
+	}
+}

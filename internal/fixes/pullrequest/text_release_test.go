@@ -20,6 +20,9 @@ func TestADescriptionStatesTheSizeAndTheSourceOfAnUpdate(t *testing.T) {
 	offer.Source = "https://example.com/a>@team"
 	g.Expect(Body(d)).To(And(ContainSubstring("Update type: patch"), Not(MatchRegexp("Source|skips|major|old tag"))))
 
+	offer.Source = "https://github.com/chainguard-images/images"
+	g.Expect(Body(d)).NotTo(ContainSubstring("chainguard"), "the source of the base image")
+
 	d.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "3.0.0", BeyondScope: true}}
 	g.Expect(Body(d)).To(ContainSubstring("later release `3.0.0`"))
 
