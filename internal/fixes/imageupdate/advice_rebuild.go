@@ -44,7 +44,7 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 		return withNeeds(AdviseOwner(*s.Owner), needs)
 	case later != nil && IsJudged(u) && isWorthTrying(later, needs):
 		// IsJudged ensures that no pending scan can still lead to an offer within the scope.
-		return withCacheHint(u, AdviseLaterRelease(u, later, needs))
+		return withCacheHint(u, withNearerVariant(u, AdviseLaterRelease(u, later, needs), later))
 	case s.IsSearched && KindOf(u) == candorv1alpha1.SearchChart:
 		return withNeeds(adviseValues(u), needs)
 	case s.IsSearched && companions != nil:
@@ -76,7 +76,7 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 		return adviseAwaitFix(needs.Entries)
 	}
 	if check := u.Status.RegistryCheck; isSearched && check != nil && check.VariantTag != "" {
-		return withCacheHint(u, withNeeds(adviseVariant(check.VariantTag), needs.String()))
+		return withCacheHint(u, withNeeds(adviseVariant(u, check.VariantTag), needs.String()))
 	}
 	// Until a search has ended, a better tag may exist, so an update remains possible.
 	step, note := "Update or rebuild the image to get", ""
@@ -140,9 +140,32 @@ func withCacheHint(u *candorv1alpha1.ImageUpdate, advice *candorv1alpha1.Advice)
 	return &completed
 }
 
-func adviseVariant(tag string) *candorv1alpha1.Advice {
-	return newAdvice(candorv1alpha1.AdviceChangeTag,
-		"Try the newer tag %s. Its suffix can select another base image or runtime, so Candor has not scanned it.", tag)
+// adviseVariant takes a result of NewerVariant.
+func adviseVariant(u *candorv1alpha1.ImageUpdate, tag string) *candorv1alpha1.Advice {
+	step := "Try the newer tag " + tag
+	if typeOfChange(Changes(u.Spec.Image, candorv1alpha1.Candidate{Tag: tag})[0]) == UpdateMajor {
+		step = "Read the release notes of the major update " + tag + ", and then try that tag"
+	}
+
+	running, _ := parseRelative(u.Spec.Image.Tag)
+	newer, _ := parseRelative(tag)
+	cause := "Its suffix can select another base image or runtime"
+	if newer.name != "" && slices.Equal(newer.components, running.components) {
+		cause = "It is spelled differently from the running tag"
+	}
+	return newAdvice(candorv1alpha1.AdviceChangeTag, "%s. %s, so Candor has not scanned it.", step, cause)
+}
+
+// withNearerVariant completes the advice to take a later release, if a tag in another spelling is a smaller step.
+func withNearerVariant(u *candorv1alpha1.ImageUpdate, advice *candorv1alpha1.Advice, later *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
+	check := u.Status.RegistryCheck
+	if check == nil || !isNearerVariant(check.VariantTag, later.Tag) {
+		return advice
+	}
+
+	completed := *advice
+	completed.Message = findings.Clean(advice.Message+" The tag "+check.VariantTag+" is a smaller step, but Candor has not scanned it.", maxAdvice)
+	return &completed
 }
 
 func adviseAwaitFix(entries []findings.Entry) *candorv1alpha1.Advice {

@@ -38,7 +38,7 @@ func listNewer(image candorv1alpha1.Artifact, tags []string) []newerTag {
 	// A number after the dotted parts can select a runtime, as 22 does in 4.0.13-22. An update must then keep it.
 	hasVariantNumber := base.hasVariantNumber(related)
 	for tag, v := range related {
-		isOtherVariant := hasVariantNumber && v.numbers[base.dotted] != base.numbers[base.dotted]
+		isOtherVariant := hasVariantNumber && v.build() != base.build()
 		if v.isNewerRelease(base) && !isOtherVariant {
 			series := v.series(image.Repository)
 			newer = append(newer, newerTag{tag, v.numbers, compareSeries(base.series(image.Repository), series), series})

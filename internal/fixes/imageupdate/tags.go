@@ -11,8 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
@@ -32,12 +30,15 @@ const maxVariantDigits = 3
 var (
 	// versionedTag matches tags such as 1.27.1, v2.4-alpine and openshift-v0.6.0. Tags with a single number are excluded, because they can
 	// be dates, build numbers or commit hashes.
-	versionedTag = regexp.MustCompile(`^([A-Za-z]*[-_]?|(?:[A-Za-z][A-Za-z\d]*[-_])+v?)(\d{1,9}(?:\.\d{1,9})+)((?:[-_+A-Za-z].*|\.dev\d+.*)?)$`)
+	versionedTag = regexp.MustCompile(`^([A-Za-z]*[-_]?|(?:[A-Za-z][A-Za-z\d]*[-_])+v?)(\d{1,9}(?:\.\d{1,9})+)((?:[-_+A-Za-z].*|\.(?:dev|post)\d+.*)?)$`)
 	// buildTag matches Red Hat's tags such as 1-74 and 1-120.1684740828, with the same groups. A longer first number can be a year.
 	buildTag = regexp.MustCompile(`^()(\d{1,2})(-(?:[1-9]\d{0,5}|1\d{9})(?:\.1\d{9})?)$`)
 	// preRelease matches a marker such as -rc.1, b2 or -SNAPSHOT. Without a number, -dev is a variant that has a shell.
 	preRelease = regexp.MustCompile(
 		`(?i)(?:^[ab]\d+|(?:^|[-_.+])(?:(?:alpha|beta|rc|pre|preview|snapshot|nightly|canary|ea)(?:[-_.]?\d+)*|(?:dev\.?|m)\d+))($|[-_.+])`)
+	// securityRelease matches the start of a suffix such as Grafana's -security-01 or Python's .post1. Such a release follows its version,
+	// and precedes the next one.
+	securityRelease = regexp.MustCompile(`^(?:-security-|\.post)(\d{1,3})($|[-_].*)`)
 	// buildNumber matches the start of a suffix such as _7-jre or -1227.1726694542. Other long numbers than dates and times can be
 	// commit hashes, and a dotted number is the version of another component.
 	buildNumber = regexp.MustCompile(`^([-_])(\d{1,6}|20\d{6}(?:\d{4}|\d{6})?|1\d{9})(?:\.(1\d{9}))?($|[-_].*)`)
@@ -52,8 +53,6 @@ var (
 	commitHash = regexp.MustCompile(`([-_.]g?)[0-9a-f]{7,40}($|[-_.])`)
 	// rebuildNumber matches the end of a suffix such as -debian-12-r9 or -ls275.
 	rebuildNumber = regexp.MustCompile(`^(.*-(?:r|ls))(\d{1,9})$`)
-	// suffixNumber matches the version of a component, as in -alpine3.19. It also matches an architecture, whose digits are no version.
-	suffixNumber = regexp.MustCompile(`arm[\dv]+|\d{1,9}(?:\.\d{1,9})*`)
 	// buildID matches a commit hash, a date or a time.
 	buildID = regexp.MustCompile(`[0-9a-f]{7}|20\d\d-\d\d-\d\d`)
 )
@@ -66,9 +65,9 @@ var patchesInSecondPart = map[string]int{"postgres": 10, "postgresql": 10, "debi
 type version struct {
 	// variant holds everything that must stay the same: the prefix, the number of parts, and the suffix without its counters and commit.
 	variant string
-	// suffix is the end of variant.
-	suffix string
-	// numbers holds the dotted parts, followed by the numbers of the build and the rebuild if there are any.
+	// prefix and suffix are the start and the end of variant.
+	prefix, suffix string
+	// numbers holds the dotted parts, the number of the security release or 0, and the numbers of the build and the rebuild if there are any.
 	numbers []int
 	// dotted is the number of dotted parts.
 	dotted int
@@ -99,6 +98,14 @@ func parseVersion(tag string) (version, bool) {
 		prefix = strings.TrimLeft(preRelease.ReplaceAllString(prefix, "$1"), "-_")
 	}
 	suffix = preRelease.ReplaceAllString(suffix, "$1")
+
+	// An ordinary release has the number 0, so a security release has the same variant as the releases around it.
+	if security := securityRelease.FindStringSubmatch(suffix); security != nil {
+		parts, suffix = append(parts, security[1]), security[2]
+	} else {
+		parts = append(parts, "0")
+	}
+
 	suffix = timestamp.ReplaceAllString(suffix, "$1$2")
 	suffix = openShiftBuild.ReplaceAllString(suffix, "$1-p")
 	if build := buildNumber.FindStringSubmatch(suffix); build != nil {
@@ -112,6 +119,7 @@ func parseVersion(tag string) (version, bool) {
 	if rebuild := rebuildNumber.FindStringSubmatch(suffix); rebuild != nil {
 		parts, suffix = append(parts, rebuild[2]), rebuild[1]+"#"
 	}
+	v.prefix = prefix
 	v.suffix = commitHash.ReplaceAllString(suffix, "$1@$2")
 	v.variant = fmt.Sprint(prefix, "/", v.dotted, "/", v.suffix)
 	for _, part := range parts {
@@ -130,20 +138,23 @@ func (v version) isNewerRelease(base version) bool {
 	return order > 0 || order == 0 && base.isPreRelease
 }
 
+// build returns the first number after the release. v must have one, as it does if mayHaveVariantNumber is true.
+func (v version) build() int { return v.numbers[v.dotted+1] }
+
 // hasVariantNumber reports whether the number after v's dotted parts selects a variant, such as Node.js 22 in 4.0.13-22. Other versions
 // then have the same number. A build counter can repeat too, but it starts at 0 or 1 for each version, so such a tag rules out a variant.
 // others must have v's variant.
 func (v version) hasVariantNumber(others map[string]version) bool {
-	if !v.mayHaveVariantNumber || v.numbers[v.dotted] <= 1 {
+	if !v.mayHaveVariantNumber || v.build() <= 1 {
 		return false
 	}
 	isRepeated := false
 	for _, other := range others {
 		isSameVersion := slices.Equal(other.numbers[:v.dotted], v.numbers[:v.dotted])
-		switch number := other.numbers[v.dotted]; {
+		switch number := other.build(); {
 		case isSameVersion && number <= 1:
 			return false
-		case !isSameVersion && number == v.numbers[v.dotted]:
+		case !isSameVersion && number == v.build():
 			isRepeated = true
 		}
 	}
@@ -195,50 +206,4 @@ func ExplainPartialList(running string, tags []string) string {
 	default:
 		return ""
 	}
-}
-
-// NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, such as
-// 1.2.3-alpine3.20 for 1.2.3-alpine3.19, or an empty string. Such a number can be the version of the base image, but also that of a
-// runtime, so the tag is not a candidate, and only the advice names it.
-func NewerVariant(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) string {
-	base, _ := parseVersion(image.Tag)
-	family, components := base.splitVariant()
-	if len(components) == 0 {
-		return ""
-	}
-	candidates := sets.New(NewerTags(image, tags, scope)...)
-	fixedParts := base.countFixedParts(image.Repository, scope)
-	// A key orders the tags by their version, then by the numbers in the suffix, and then by their build.
-	newest, newestKey := "", base.numbers[:base.dotted]
-	for _, tag := range slices.Sorted(slices.Values(tags)) {
-		v, _ := parseVersion(tag)
-		otherFamily, otherComponents := v.splitVariant()
-		if otherFamily != family || v.isPreRelease || candidates.Has(tag) {
-			continue
-		}
-		key := slices.Concat(v.numbers[:v.dotted], otherComponents, v.numbers[v.dotted:])
-		isInScope := slices.Equal(v.numbers[:fixedParts], base.numbers[:fixedParts])
-		if isInScope && slices.Compare(otherComponents, components) > 0 && slices.Compare(key, newestKey) > 0 {
-			newest, newestKey = tag, key
-		}
-	}
-	return newest
-}
-
-// splitVariant returns v's variant without the numbers in its suffix, and those numbers.
-func (v version) splitVariant() (family string, components []int) {
-	masked := suffixNumber.ReplaceAllStringFunc(v.suffix, func(match string) string {
-		if strings.HasPrefix(match, "arm") {
-			return match
-		}
-		for part := range strings.SplitSeq(match, ".") {
-			number, _ := strconv.Atoi(part)
-			components = append(components, number)
-		}
-		return "*"
-	})
-	if v.mayHaveVariantNumber {
-		components = append(components, v.numbers[v.dotted])
-	}
-	return strings.TrimSuffix(v.variant, v.suffix) + masked, components
 }

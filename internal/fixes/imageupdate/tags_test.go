@@ -148,21 +148,16 @@ func TestBuildDatesAreOrdered(t *testing.T) {
 	})
 }
 
-func TestANewerVariantDiffersOnlyInHigherNumbers(t *testing.T) {
-	for _, test := range []tagsTest{
-		{"2.1.0-alpine3.9", "", "2.1.0-alpine3.12 2.1.4-alpine3.10 2.1.4-alpine3.11 2.1.5-ubi9 2.1.6-rc1-alpine3.11 latest", "2.1.4-alpine3.11"},
-		{"2.1.0-alpine3.9", "", "2.2.0-alpine3.11 2.1.1-alpine3.9 2.1.1-alpine3.8", ""},
-		{"2.1.3-alpine3.9", "", "2.1.2-alpine3.11", ""},
-		{"2.1.0-alpine3.9", "Minor", "2.2.0-alpine3.11 3.0.0-alpine3.11", "2.2.0-alpine3.11"},
-		{"2.1.0-debian-11-r9", "", "2.1.1-debian-12-r2 2.1.1-debian-12-r10", "2.1.1-debian-12-r10"},
-		{"5.2.1-15", "", "5.2.0-15 5.2.2-16", "5.2.2-16"},
-		{"1.2.3-1", "", "1.2.3-2", ""},
-		{"2.1.0-arm32v7", "", "2.1.1-arm64v8", ""},
-		{"latest", "", "stable", ""},
-	} {
-		variant := NewerVariant(candorv1alpha1.Artifact{Tag: test.image}, strings.Fields(test.tags), candorv1alpha1.UpdateScope(test.scope))
-		NewWithT(t).Expect(variant).To(Equal(test.want), "%+v", test)
-	}
+func TestASecurityReleaseComesBetweenItsVersionAndTheNext(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"grafana:11.6.1", "", "11.6.0-security-01 11.6.1-security-01 11.6.1-security-02 11.6.2", "11.6.2 11.6.1-security-02 11.6.1-security-01"},
+		{"grafana:11.6.1-security-01", "", "11.6.1 11.6.1-security-02 11.6.2", "11.6.2 11.6.1-security-02"},
+		{"grafana:11.3.0-security-01", "Minor", "11.3.9 11.6.1-security-01 12.0.0-security-01", "11.3.9 11.6.1-security-01"},
+		{"grafana:11.6.1-ubuntu", "", "11.6.1-security-01 11.6.1-security-01-ubuntu", "11.6.1-security-01-ubuntu"},
+		{"grafana:11.6.2", "", "11.6.2-security-01-ubuntu 11.6.2-security-01-rc1 11.6.3-security 11.6.2-security-01-386", ""},
+		{"packaged:1.2.3-r5", "", "1.2.3-security-01-r0 1.2.3-r6", "1.2.3-security-01-r0 1.2.3-r6"},
+		{"server:v0.6.3", "", "v0.6.2.post1 v0.6.3.post1 v0.6.3.post2.dev1", "v0.6.3.post1"},
+	})
 }
 
 func TestATagFloatsUnlessItNamesAVersionOrABuild(t *testing.T) {

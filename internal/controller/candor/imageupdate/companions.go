@@ -29,7 +29,7 @@ func (r *Reconciler) addCompanions(ctx context.Context, p *progress, found *sear
 		}
 	}
 	if len(byTag) > 0 {
-		found.message += " The same value in Git sets the tag of " + imageupdate.NameCompanions(p.u) + "."
+		found.details += " The same value in Git sets the tag of " + imageupdate.NameCompanions(p.u) + "."
 	}
 	return nil
 }

@@ -66,6 +66,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 			return err
 		}
 		addLaterTags(ctx, repository, u, &found)
+		confirmVariant(ctx, repository, u, &found)
 		return nil
 	})
 	if err == nil {
@@ -78,7 +79,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	var next time.Time
 	switch f, isFault := errors.AsType[*fault.Fault](err); {
 	case err == nil:
-		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
+		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.summary+found.details
 		u.Status.Candidates = found.candidates
 		next = found.listed.Add(searchIntervalOf(u, now)) // searches that share a list stay in step
 		p.hasSearched = true
@@ -106,8 +107,10 @@ type search struct {
 	candidates []candorv1alpha1.Candidate
 	// unpublished lists the tags that another pull request sets, and that the registry does not have.
 	unpublished []string
-	// message describes the repository's tags.
-	message string
+	// summary is a sentence about the repository's tags. Each sentence in details starts with a space.
+	summary, details string
+	// hasNewer is true if the scope has a newer release that is spelled like the running tag.
+	hasNewer bool
 	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
 	listed time.Time
 	// later is the result of LaterTags.
@@ -127,16 +130,18 @@ func findNewerTags(
 	}
 	image, scope := u.Spec.Image, settings.Scope
 	newer := imageupdate.PreferPatches(u, imageupdate.KeepEarlierChoice(u, imageupdate.NewerTags(image, tags, scope)))
-	message := fmt.Sprintf("The registry has %s of the tag %s.", imageupdate.DescribeNewer(len(newer), scope), image.Tag)
+	summary := fmt.Sprintf("The registry has %s of the tag %s.", imageupdate.DescribeNewer(len(newer), scope), image.Tag)
+	hasNewer := len(newer) > 0
+	var details string
 	if len(newer) > imageupdate.MaxTags {
-		message += fmt.Sprintf(" Candor scans at most %d of them.", imageupdate.MaxTags)
+		details += fmt.Sprintf(" Candor scans at most %d of them.", imageupdate.MaxTags)
 	}
 	var partial string
 	if repository.MayBeCache() {
 		partial = imageupdate.ExplainPartialList(image.Tag, tags)
 	}
 	if partial != "" {
-		message += " " + partial
+		details += " " + partial
 	}
 	newer = imageupdate.MoveToFront(newer, imageupdate.PinnedTag(&u.Status))
 	kept := settings.KeptVersion(&u.Status)
@@ -145,7 +150,8 @@ func findNewerTags(
 	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
 		newer = append(newer, image.Tag)
 	}
-	found := search{message: message, listed: listed, variant: imageupdate.NewerVariant(image, tags, scope), isPartial: partial != ""}
+	found := search{summary: summary, hasNewer: hasNewer, details: details, listed: listed, isPartial: partial != ""}
+	found.variant = imageupdate.NewerVariant(image, tags, scope)
 	found.later = imageupdate.LaterTags(u, tags, scope)
 	err = found.resolveCandidates(ctx, repository, u, newer)
 	return found, err
@@ -154,7 +160,7 @@ func findNewerTags(
 // findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
 func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, started time.Time) (search, error) {
 	tag := u.Spec.Image.Tag
-	found := search{message: fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", tag), listed: started}
+	found := search{summary: fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", tag), listed: started}
 
 	switch digest, err := repository.Resolve(ctx, tag); {
 	case err != nil:
@@ -206,7 +212,7 @@ func (s *search) resolveCandidates(ctx context.Context, repository *registry.Rep
 	room := imageupdate.MaxTags - len(s.candidates)
 	s.candidates = append(s.candidates, refused[:min(len(refused), room)]...)
 	if len(skipped) > 0 {
-		s.message += " Candor skips " + strings.Join(skipped, ", ") + ", which the registry lists but does not serve."
+		s.details += " Candor skips " + strings.Join(skipped, ", ") + ", which the registry lists but does not serve."
 	}
 	return nil
 }
@@ -271,5 +277,26 @@ func addLaterTags(ctx context.Context, repository *registry.Repository, u *cando
 		if digest != "" && digest != u.Spec.Image.Digest && !isFound {
 			found.candidates = append(found.candidates, candidateFor(u, tag, digest))
 		}
+	}
+}
+
+// confirmVariant drops the tag in another spelling if it is only another name of a known image, as 1.27.5 is of 1.27. After a failure, the
+// tag stays, because it is only named.
+func confirmVariant(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, found *search) {
+	if found.variant == "" {
+		return
+	}
+
+	digest, err := repository.Resolve(ctx, found.variant)
+	isCandidate := slices.ContainsFunc(found.candidates, func(c candorv1alpha1.Candidate) bool { return c.Digest == digest })
+	isNew := digest != "" && digest != u.Spec.Image.Digest && !isCandidate
+	if err == nil && !isNew {
+		found.variant = ""
+		return
+	}
+
+	if !found.hasNewer { // the summary would deny that a newer version exists
+		found.summary = fmt.Sprintf("The registry has the newer tag %s, which is not a candidate, because it is not spelled like %s.",
+			found.variant, u.Spec.Image.Tag)
 	}
 }
