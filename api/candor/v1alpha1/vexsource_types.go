@@ -135,6 +135,11 @@ type VEXProduct struct {
 	// +kubebuilder:validation:MaxLength=512
 	RepositoryURL string `json:"repositoryURL,omitempty"`
 
+	// program is the main module of the Go program that the statement is about.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Program string `json:"program,omitempty"`
+
 	// tag is the image tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

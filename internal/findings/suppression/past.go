@@ -41,11 +41,11 @@ func MatchPastStatements(rules Rules, f *candorv1alpha1.Finding, entry PastEntry
 		}
 
 		var newest *candorv1alpha1.VEXStatement
-		names := originalNames(f.Spec.Evidence.Artifact, r.Source.Spec.Mirrors)
+		image := newSourceImage(r.Source, f.Spec.Evidence.Artifact)
 		for s := range r.Source.Status.Statements {
 			statement := &r.Source.Status.Statements[s]
 			isNewest := newest == nil || newest.Time.Before(&statement.Time)
-			if isNewest && slices.ContainsFunc(statement.VulnerabilityIDs, isEntry) && canHaveSuppressed(statement, names, entry) {
+			if isNewest && slices.ContainsFunc(statement.VulnerabilityIDs, isEntry) && canHaveSuppressed(statement, image, entry) {
 				newest = statement
 			}
 		}
@@ -56,10 +56,10 @@ func MatchPastStatements(rules Rules, f *candorv1alpha1.Finding, entry PastEntry
 	return matches
 }
 
-// canHaveSuppressed reports whether a statement about an entry's ID suppresses it in some version of the image with the given names.
-func canHaveSuppressed(statement *candorv1alpha1.VEXStatement, names []string, entry PastEntry) bool {
+// canHaveSuppressed reports whether a statement about an entry's ID suppresses it in some version of an image.
+func canHaveSuppressed(statement *candorv1alpha1.VEXStatement, image sourceImage, entry PastEntry) bool {
 	return slices.ContainsFunc(statement.Products, func(p candorv1alpha1.VEXProduct) bool {
-		if p.Image != "" && !slices.ContainsFunc(names, func(name string) bool { return matchesProductName(p, name) }) {
+		if !image.isNamedBy(p) {
 			return false
 		}
 		if statement.Status != candorv1alpha1.VEXFixed {

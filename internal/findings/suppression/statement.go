@@ -60,12 +60,12 @@ type verdict struct {
 func findNewestVerdicts(
 	source *candorv1alpha1.VEXSource, image candorv1alpha1.Artifact, entries []findings.Entry, byID map[string][]int,
 ) [][]verdict {
-	newest, names := make([][]verdict, len(entries)), originalNames(image, source.Spec.Mirrors)
+	newest, known := make([][]verdict, len(entries)), newSourceImage(source, image)
 	for s := range source.Status.Statements {
 		statement := &source.Status.Statements[s]
 		for _, id := range statement.VulnerabilityIDs {
 			for _, i := range byID[findings.NormalizeID(id)] {
-				isMatch, isVersioned := matchProducts(statement.Products, image, names, entries[i])
+				isMatch, isVersioned := matchProducts(statement.Products, image, known, entries[i])
 				if !isMatch || len(newest[i]) > 0 && statement.Time.Before(&newest[i][0].statement.Time) {
 					continue
 				}
@@ -83,13 +83,13 @@ func findNewestVerdicts(
 
 // matchProducts reports whether a product covers the entry, and whether such a product names a digest or a package version.
 func matchProducts(
-	products []candorv1alpha1.VEXProduct, image candorv1alpha1.Artifact, names []string, entry findings.Entry,
+	products []candorv1alpha1.VEXProduct, image candorv1alpha1.Artifact, known sourceImage, entry findings.Entry,
 ) (isMatch, isVersioned bool) {
 	for _, p := range products {
 		if p.Digest != "" && !strings.EqualFold(p.Digest, image.Digest) || !matchesTag(p, image.Tag) {
 			continue
 		}
-		if p.Image != "" && !slices.ContainsFunc(names, func(name string) bool { return matchesProductName(p, name) }) {
+		if !known.isNamedBy(p) {
 			continue
 		}
 		if len(p.Packages) == 0 && (p.Image != "" || isGoModule(entry)) { // a product with neither is a Go program

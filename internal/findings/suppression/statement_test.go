@@ -120,7 +120,7 @@ func TestStatements_AreLimitedByTheSource(t *testing.T) {
 	g.Expect(isSuppressed(libcurl, source)).To(BeFalse())
 }
 
-func TestStatements_AboutAGoProgramApplyToTheImagesOfTheSource(t *testing.T) {
+func TestStatements_AboutAGoProgramMatchItsVersionAndLibraries(t *testing.T) {
 	g := NewWithT(t)
 	library := findings.Entry{ID: libcurl.ID, Package: "example.com/lib", Installed: "v0.3.0", Ecosystem: findings.EcosystemGo}
 	for products, want := range map[string]bool{
@@ -137,6 +137,7 @@ func TestStatements_AboutAGoProgramApplyToTheImagesOfTheSource(t *testing.T) {
 	} {
 		purls := strings.Fields(products)
 		source := newSource(g, newStatement("not_affected", 1, purls[0], purls[1:]...))
+		source.Spec.ImageRepositories = []string{"nginx"}
 		g.Expect(isSuppressed(library, source)).To(Equal(want), products)
 		source.Spec.ImageRepositories = []string{"example.com/tool"}
 		g.Expect(isSuppressed(library, source)).To(BeFalse(), products)
@@ -146,7 +147,33 @@ func TestStatements_AboutAGoProgramApplyToTheImagesOfTheSource(t *testing.T) {
 func TestStatements_AboutAGoProgramCoverOnlyGoModules(t *testing.T) {
 	g := NewWithT(t)
 	source := newSource(g, newStatement("not_affected", 1, "pkg:golang/example.com/tool@v1.25"))
+	source.Spec.ImageRepositories = []string{"nginx"}
 	g.Expect(isSuppressed(libcurl, source)).To(BeFalse())
 	g.Expect(isSuppressed(findings.Entry{ID: libcurl.ID, Package: libcurl.Package, Installed: libcurl.Installed}, source)).To(BeFalse())
 	g.Expect(isSuppressed(findings.Entry{ID: libcurl.ID, Package: "example.com/lib", Installed: "v0.3.0"}, source)).To(BeTrue())
+}
+
+func TestStatements_AboutAGoProgramHideNothingInAnother(t *testing.T) {
+	g := NewWithT(t)
+	library := findings.Entry{ID: libcurl.ID, Package: "example.com/lib", Installed: "v0.3.0", Ecosystem: findings.EcosystemGo}
+	for name, test := range map[string]struct {
+		repositories, programs string
+		want                   bool
+	}{
+		"a wildcard":                       {"docker.io/library/*", "acme/agent", false},
+		"several repositories":             {"nginx acme/agent", "acme/agent", false},
+		"several programs":                 {"nginx", "acme/agent acme/gateway", false},
+		"another publisher's name":         {"docker.io/library/*", "acme/nginx", false},
+		"one repository and one program":   {"nginx", "acme/agent", true},
+		"two major versions of a program":  {"nginx", "acme/agent acme/agent/v2", true},
+		"an image with the program's name": {"docker.io/library/*", "acme/agent Library/nginx/v2", true},
+	} {
+		var statements []string
+		for program := range strings.FieldsSeq(test.programs) {
+			statements = append(statements, newStatement("not_affected", 1, "pkg:golang/example.com/"+program, "pkg:golang/example.com/lib"))
+		}
+		source := newSource(g, statements...)
+		source.Spec.ImageRepositories = strings.Fields(test.repositories)
+		g.Expect(isSuppressed(library, source)).To(Equal(test.want), name)
+	}
 }

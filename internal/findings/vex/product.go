@@ -23,15 +23,21 @@ func parseProducts(item rawProduct, isStrict bool) ([]candorv1alpha1.VEXProduct,
 		return nil, err
 	}
 	purl, _ := parsePURL(item.identified)
-	if purl.Type != packageurl.TypeGolang || purl.Version == "" {
+	if purl.Type != packageurl.TypeGolang {
 		return []candorv1alpha1.VEXProduct{product}, nil
 	}
+
 	// Reports do not name the main module of a Go program, so the image's tag stands for its version.
-	if len(item.Subcomponents) == 0 { // the module is either a library or the program
-		return []candorv1alpha1.VEXProduct{product, {Tag: purl.Version}}, nil
+	program := candorv1alpha1.VEXProduct{Program: PackageOf(purl).Name, Tag: purl.Version}
+	switch {
+	case len(item.Subcomponents) > 0:
+		program.Packages = product.Packages
+		return []candorv1alpha1.VEXProduct{program}, nil
+	case purl.Version != "": // the module is either a library or the program
+		return []candorv1alpha1.VEXProduct{product, program}, nil
+	default:
+		return []candorv1alpha1.VEXProduct{product}, nil
 	}
-	product.Tag = purl.Version
-	return []candorv1alpha1.VEXProduct{product}, nil
 }
 
 // parseProduct converts a product. If isStrict is true, a condition that Candor cannot check is an error. Otherwise, the condition is
@@ -59,7 +65,7 @@ func parseProduct(item rawProduct, isStrict bool) (candorv1alpha1.VEXProduct, er
 		}
 	case len(packages) == 0:
 		packages = []identified{item.identified}
-	case isGoProgram(purl, packages): // the VEXSource names the images that contain the program
+	case isGoProgram(purl, packages): // the statement applies only to the images of that program
 	case isStrict:
 		return product, errors.New("the product is a package with subcomponents, and reports do not show which package contains another")
 	}
