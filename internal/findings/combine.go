@@ -10,8 +10,8 @@ import (
 )
 
 // SortEntries sorts entries in place, most severe first, and returns the slice with duplicates removed. Entries that differ only in
-// Message, Title, IsError, IsScored, Ecosystem, Part or File, which are not hashed, count as duplicates. The entry that is kept
-// lists all of their files.
+// Message, Title, IsError, IsScored, Exception, Ecosystem, Part or File, which are not hashed, count as duplicates. The entry that is kept
+// lists all of their files, and has an exception only if all of them do.
 func SortEntries(entries []Entry) []Entry {
 	slices.SortFunc(entries, func(a, b Entry) int {
 		if order := cmp.Or(cmp.Compare(b.Rank, a.Rank), strings.Compare(a.ID, b.ID)); order != 0 { // cmp.Or evaluates all arguments
@@ -19,6 +19,7 @@ func SortEntries(entries []Entry) []Entry {
 		}
 		return cmp.Or(cmp.Compare(a.Package, b.Package),
 			cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.Fixed, b.Fixed), cmp.Compare(a.Source, b.Source),
+			cmp.Compare(a.Exception, b.Exception),
 			compareBools(a.IsError, b.IsError), cmp.Compare(a.Message, b.Message), compareBools(a.IsScored, b.IsScored),
 			cmp.Compare(b.Ecosystem, a.Ecosystem),
 			cmp.Compare(b.Part, a.Part), cmp.Compare(a.File, b.File), cmp.Compare(b.Title, a.Title))

@@ -87,9 +87,15 @@ type Description struct {
 }
 
 // FetchFunc reads all reports from a tool's API and passes each one to visit. A report has a namespace and a name that identify it across
-// calls. If a FetchFunc returns an error, the reports are incomplete and must be discarded. The error is shown to tenants and contains no
-// credentials.
+// calls. If a FetchFunc returns an error, the reports are incomplete and must be discarded, unless it is an OutdatedError. The error is
+// shown to tenants and contains no credentials.
 type FetchFunc func(ctx context.Context, connection Connection, visit func(*unstructured.Unstructured)) error
+
+// OutdatedError means that a tool's reports are complete, but that the tool no longer follows the cluster. The text includes the remedy.
+type OutdatedError string
+
+// Error implements error.
+func (e OutdatedError) Error() string { return string(e) }
 
 // Connection gives a FetchFunc access to a tool's API.
 type Connection struct {
@@ -228,6 +234,8 @@ type Entry struct {
 	// File is the path of a library in the image, if the report has it. Several paths are separated by ", ". File and Part
 	// are in no digest and no LLM request.
 	File string
+	// Exception is set if an exception in the scanner covers the entry, which is then suppressed. It is in no digest.
+	Exception candorv1alpha1.ScannerException `json:",omitzero"`
 	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do
 	// not include exploit data, which can change every day.
 	Exploit        *candorv1alpha1.ExploitedVulnerability

@@ -28,6 +28,6 @@ func removeDuplicates(entries []Entry) []Entry {
 
 func isDuplicate(a, b Entry) bool {
 	a.Message, a.Title, a.IsError, a.Ecosystem, a.Part, a.File = b.Message, b.Title, b.IsError, b.Ecosystem, b.Part, b.File
-	a.IsScored = b.IsScored
+	a.IsScored, a.Exception = b.IsScored, b.Exception
 	return a == b
 }

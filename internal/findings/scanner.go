@@ -7,6 +7,8 @@ import (
 	"context"
 	"io/fs"
 	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
 // Scanner describes a tool that can scan images that are not running.
@@ -42,12 +44,29 @@ type ScanRequest struct {
 	Tag string
 	// IsRunning is true for the image that a candidate would replace.
 	IsRunning bool
+	// Deferred is the result of ListDeferred for the running image.
+	Deferred []string
 	// IsStoredByName is the value in the scanner's reports.
 	IsStoredByName bool
 	// Namespace is set if the image must be pulled from within the cluster. It holds the pull Secrets.
 	Namespace string
 	// Time is the time of the request.
 	Time time.Time
+}
+
+// ListDeferred returns the IDs that have a deferral in the scanner, and no fix. report can be nil.
+func ListDeferred(report *Report) []string {
+	if report == nil {
+		return nil
+	}
+
+	var ids []string
+	for _, e := range report.Entries {
+		if e.Exception == candorv1alpha1.ExceptionDeferral && e.Fixed == "" {
+			ids = append(ids, e.ID)
+		}
+	}
+	return ids
 }
 
 // ScanDeniedError means that the scanner has rejected the credentials. The text includes the remedy.

@@ -19,7 +19,7 @@ import (
 )
 
 // This file builds the Suppressed events. Without them, a team could hide a vulnerability from the sinks of a ClusterSignalPolicy without a
-// trace. A team's rule is one from a Suppression in its namespace, and not from a ClusterSuppression or a VEXSource.
+// trace. A team's rule is one from a Suppression in its namespace, and not from a ClusterSuppression, a VEXSource or RHACS.
 //
 // Only the sinks of a ClusterSignalPolicy receive the event: chat by default, and the others if their events field lists it. It names only
 // the IDs that newlySuppressed selects. The end of a suppression is not handled here.
@@ -145,7 +145,7 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 	hidden := &sinkformat.SuppressedEntries{WholeFinding: whole != nil, Suppressions: []sinkformat.Suppression{}}
 	for _, item := range r.newlySuppressed(details, since.entries, hasNewRule) {
 		if len(matching(item.ID)) == 0 {
-			continue // a ClusterSuppression or a VEXSource hides the ID
+			continue // another kind of rule hides the ID
 		}
 		if hidden.Total == 0 { // the first item is the most severe
 			e.Severity = item.Severity
@@ -159,11 +159,11 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 	return true
 }
 
-// namedRules returns those of the rules that f's evidence names.
+// namedRules returns those of the teams' rules that f's evidence names.
 func namedRules(rules suppression.Rules, f *candorv1alpha1.Finding) []*suppression.Rule {
 	var named []*suppression.Rule
 	for _, reference := range suppressedBy(f) {
-		if rule := rules.Find(reference); rule != nil {
+		if rule := rules.Find(reference); rule != nil && isTeamReference(reference) {
 			named = append(named, rule)
 		}
 	}

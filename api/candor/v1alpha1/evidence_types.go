@@ -127,7 +127,8 @@ type ExploitedVulnerability struct {
 type SuppressedExploit struct {
 	ExploitedVulnerability `json:",inline"`
 
-	// suppressedBy names a Suppression that matches the vulnerability. Other kinds have the form ClusterSuppression/NAME or VEXSource/NAME.
+	// suppressedBy names a Suppression that matches the vulnerability. Other kinds have the form ClusterSuppression/NAME, VEXSource/NAME or
+	// RHACS/EXCEPTION.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=272
@@ -227,20 +228,20 @@ type Evidence struct {
 	UnsuppressedSeverity Severity `json:"unsuppressedSeverity,omitempty"`
 
 	// suppressedBy lists the names of up to 32 Suppressions that match at least one entry, or fewer if the names are long. Other kinds are
-	// listed as ClusterSuppression/NAME and VEXSource/NAME.
+	// listed as ClusterSuppression/NAME and VEXSource/NAME, and exceptions in RHACS as RHACS/Deferral and RHACS/FalsePositive.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=253
 	SuppressedBy []string `json:"suppressedBy,omitempty"`
 
-	// exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
+	// exploited lists up to 250 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
 	// first. An empty list does not guarantee that no exploits exist. To check whether the exploit data is up to date, see the
 	// OperatingPolicy's ExploitDataAvailable condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=id
-	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:MaxItems=250
 	Exploited []ExploitedVulnerability `json:"exploited,omitempty"`
 
 	// exploitedTotal is the number of unsuppressed vulnerabilities that have known exploits. This field is set only if the exploited field
@@ -250,11 +251,11 @@ type Evidence struct {
 	// +kubebuilder:validation:Minimum=0
 	ExploitedTotal int32 `json:"exploitedTotal,omitempty"`
 
-	// suppressedExploited lists up to 25 vulnerabilities that have known exploits and are suppressed, either in every package or with the
+	// suppressedExploited lists up to 250 vulnerabilities that have known exploits and are suppressed, either in every package or with the
 	// whole Finding. The most recent additions to the KEV catalog come first.
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=25
+	// +kubebuilder:validation:MaxItems=250
 	SuppressedExploited []SuppressedExploit `json:"suppressedExploited,omitempty"`
 
 	// suppressedExploitedTotal is the number of suppressed vulnerabilities that have known exploits. This field is unset if no entry is

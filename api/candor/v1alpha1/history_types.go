@@ -114,6 +114,10 @@ type EntryDates struct {
 	// +optional
 	SuppressionTime metav1.Time `json:"suppressionTime,omitzero"`
 
+	// exception is set if an exception that was approved in RHACS suppresses the entry. The value is Deferral or FalsePositive.
+	// +optional
+	Exception ScannerException `json:"exception,omitempty"`
+
 	// outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
 	// longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
 	// package.
@@ -147,9 +151,21 @@ type EntryDates struct {
 	// earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
 	// format is internal to Candor.
 	// +optional
-	// +kubebuilder:validation:MaxLength=4096
+	// +kubebuilder:validation:MaxLength=4608
 	EarlierStates string `json:"earlierStates,omitempty"`
 }
+
+// ScannerException is a type of exception that was approved in the scanner. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type ScannerException string
+
+// The types of exceptions.
+const (
+	// ExceptionDeferral means that the risk is accepted for a time.
+	ExceptionDeferral ScannerException = "Deferral"
+	// ExceptionFalsePositive means that the report is wrong.
+	ExceptionFalsePositive ScannerException = "FalsePositive"
+)
 
 // RatingTimes holds the times since which the scanner has rated an entry at least at each severity. A time is unset if the entry has had
 // that rating from the start, or does not have it.

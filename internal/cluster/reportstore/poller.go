@@ -5,6 +5,7 @@ package reportstore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -113,11 +114,12 @@ func (p *Poller) poll(ctx context.Context) (time.Duration, error) {
 		p.setState(crdgate.State{Phase: crdgate.Starting})
 	}
 	reports, err := p.fetch(ctx, connection)
-	if err != nil {
+	// Outdated reports still get new vulnerabilities, so they are used, and the state has the error.
+	if _, isOutdated := errors.AsType[findings.OutdatedError](err); err != nil && !isOutdated {
 		p.releaseMissing(reports, p.reports)
 		return 0, err
 	}
-	return p.Interval, p.replace(ctx, reports, crdgate.State{Phase: crdgate.Serving})
+	return p.Interval, p.replace(ctx, reports, crdgate.State{Phase: crdgate.Serving, Err: err})
 }
 
 func (p *Poller) fetch(ctx context.Context, connection findings.Connection) (map[types.NamespacedName]*pool.Report, error) {

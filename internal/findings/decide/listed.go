@@ -13,9 +13,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// ListedEntries returns the entries in a Finding's evidence.top. It completes their truncated IDs from the history.
+// ListedEntries returns the entries in a Finding's evidence.top. It completes their truncated IDs and their exceptions from the history.
 func ListedEntries(spec *candorv1alpha1.FindingSpec) []findings.Entry {
 	entries := findings.StoredEntries(spec.Evidence.Top)
+	history.RestoreExceptions(entries, spec)
 	if !slices.ContainsFunc(entries, func(e findings.Entry) bool { return strings.HasSuffix(e.ID, "…") }) {
 		return entries
 	}

@@ -106,6 +106,7 @@ func (s Scan) merge(entries []findings.Entry, filter policy.Filter) map[string]I
 		item.ID = cmp.Or(item.ID, recordedID(e.ID))
 		item = item.withRanks(max(item.Rank(), filter.Rank(e)), max(item.rating(), e.Rank))
 		item.NoFix = s.HasVersions && e.Package != "" && e.Fixed == "" && (!isKnown || item.NoFix)
+		item.Exception = e.Exception
 		items[key] = item
 	}
 	return items
@@ -115,7 +116,8 @@ func (s Scan) isUnchanged(item Item) bool { return s.IsUnchanged != nil && s.IsU
 
 // keepsSuppressed reports whether an item that the scan has no entry for counts as suppressed.
 func (s Scan) keepsSuppressed(item Item) bool {
-	return s.IsSuppressed || item.Suppressed && s.HasSuppressedEntries
+	keepsRule := item.Suppressed && s.HasSuppressedEntries
+	return s.IsSuppressed || keepsRule || item.Exception != "" // only a report ends an exception
 }
 
 // IsRecorded reports whether h, which may be nil, already has the result of s. It does not need the open and closed fields. The result can
@@ -144,6 +146,7 @@ func digest(open map[string]Item, exploited []candorv1alpha1.ExploitedVulnerabil
 		item := open[key]
 		data = append(append(append(data, key...), 0), item.Severity...)
 		data = strconv.AppendBool(strconv.AppendBool(data, item.NoFix), item.Suppressed)
+		data = append(data, item.Exception...)
 		if item.Unrated {
 			data = append(append(data, '?'), item.Rating...)
 		}

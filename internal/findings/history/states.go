@@ -32,6 +32,7 @@ func stateFields(d *candorv1alpha1.EntryDates) []any {
 	return []any{
 		(*string)(&d.Severity), (*string)(&d.Change), &d.NoFix, &d.Exploited, &d.ExploitedDate, &d.Suppressed, &d.SuppressionTime,
 		&d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, (*string)(&d.Outcome), &d.ClosedTime, &d.DueTime,
+		(*string)(&d.Exception),
 	}
 }
 

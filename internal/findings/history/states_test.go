@@ -60,7 +60,7 @@ func TestEarlierStatesDisplaceNoID(t *testing.T) {
 func TestTheLongestStatesFitIntoTheirField(t *testing.T) {
 	dates := candorv1alpha1.EntryDates{
 		Severity: candorv1alpha1.SeverityCritical, Change: candorv1alpha1.ChangeEscalated, Outcome: candorv1alpha1.OutcomeWorkloadGone,
-		NoFix: true, Exploited: true, ExploitedDate: "2026-03-01", Suppressed: true,
+		NoFix: true, Exploited: true, ExploitedDate: "2026-03-01", Suppressed: true, Exception: candorv1alpha1.ExceptionFalsePositive,
 	}
 	dates.DueTime.Time = start
 	for _, field := range times(&dates) {
@@ -68,5 +68,5 @@ func TestTheLongestStatesFitIntoTheirField(t *testing.T) {
 	}
 
 	longest := formatTruncation(start) + strings.Repeat(" 1772366400,"+formatState(dates), maxStates)
-	NewWithT(t).Expect(len(longest)).To(BeNumerically("<=", 4096))
+	NewWithT(t).Expect(len(longest)).To(BeNumerically("<=", 4608))
 }

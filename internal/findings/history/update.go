@@ -161,6 +161,7 @@ func (u *update) lastClosedItems() map[string]Item {
 	items := map[string]Item{}
 	for _, item := range closedLast(u.closed) {
 		dates := candorv1alpha1.EntryDates{Severity: item.Severity, NoFix: item.NoFix, Suppressed: u.scan.keepsSuppressed(item)}
+		dates.Exception = item.Exception
 		items[Key(item.ID)] = Item{item.ID, dates}.withRanks(item.Rank(), item.rating())
 	}
 	return items
@@ -289,6 +290,7 @@ func (u *update) change(key string, item, current Item) Item {
 	item = u.changeSeverity(key, item, current)
 	item = u.changeFix(key, item, current.NoFix)
 	item = u.changeExploited(key, item)
+	item.Exception = current.Exception
 	return u.suppress(item, current.Suppressed)
 }
 

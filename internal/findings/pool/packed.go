@@ -5,8 +5,10 @@ package pool
 
 import (
 	"crypto/sha256"
+	"slices"
 	"strings"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
 
@@ -21,7 +23,11 @@ const (
 	eventFlag   = 1
 	errorFlag   = 2
 	scoredFlag  = 4
+	// exceptionShift is the position of the entry's index in exceptions among the flags.
+	exceptionShift = 3
 )
+
+var exceptions = []candorv1alpha1.ScannerException{"", candorv1alpha1.ExceptionDeferral, candorv1alpha1.ExceptionFalsePositive}
 
 func (e packedEntry) rank() findings.Rank { return findings.Rank(e.rest[0]) }
 
@@ -55,7 +61,8 @@ func packEntries(entries []findings.Entry) []packedEntry {
 		if e.IsScored {
 			flags |= scoredFlag
 		}
-		b.Write([]byte{byte(e.Rank), flags, byte(e.Ecosystem), byte(e.Part)}) //nolint:gosec // there are five ranks
+		flags |= byte(slices.Index(exceptions, e.Exception)) << exceptionShift //nolint:gosec // there are three values
+		b.Write([]byte{byte(e.Rank), flags, byte(e.Ecosystem), byte(e.Part)})  //nolint:gosec // there are five ranks
 		for _, text := range [...]string{e.Package, e.Installed, e.Fixed, e.Source, e.Message, e.File} {
 			b.WriteString(text)
 			b.WriteString(separator)
@@ -73,6 +80,7 @@ func unpackEntries(entries []entry) []findings.Entry {
 		e.Rank, e.Ecosystem, e.Part = findings.Rank(header[0]), findings.Ecosystem(header[2]), findings.Part(header[3])
 		e.IsEvent, e.IsError = header[1]&eventFlag != 0, header[1]&errorFlag != 0
 		e.IsScored = header[1]&scoredFlag != 0
+		e.Exception = exceptions[header[1]>>exceptionShift]
 		for _, text := range [...]*string{&e.Package, &e.Installed, &e.Fixed, &e.Source, &e.Message, &e.File} {
 			*text, texts, _ = strings.Cut(texts, separator)
 		}

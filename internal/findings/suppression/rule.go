@@ -23,7 +23,7 @@ const (
 	KindVEXSource          = "VEXSource"
 )
 
-// Rule is a Suppression, a ClusterSuppression or a VEXSource. It shares memory with the resource.
+// Rule is a Suppression, a ClusterSuppression, a VEXSource or a type of exception in RHACS. It shares memory with the resource.
 type Rule struct {
 	Kind, Namespace, Name string
 	// Spec holds the selectors and the reason. For a VEXSource, only ImageRepositories is set.
@@ -222,9 +222,17 @@ func (rules Rules) In(namespace string, namespaceLabels labels.Set) Rules {
 	return selected
 }
 
-// Find returns the rule with the given Reference, or nil. The rules must belong to one namespace.
+// Find returns the rule with the given Reference, or nil. The rules must belong to one namespace. Those for exceptions in
+// RHACS are always found.
 func (rules Rules) Find(reference string) *Rule {
 	kind, name := ParseReference(reference)
+	if kind == KindRHACS {
+		return exceptionRules.find(kind, name)
+	}
+	return rules.find(kind, name)
+}
+
+func (rules Rules) find(kind, name string) *Rule {
 	if i := slices.IndexFunc(rules, func(r Rule) bool { return r.Kind == kind && r.Name == name }); i >= 0 {
 		return &rules[i]
 	}

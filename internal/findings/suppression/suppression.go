@@ -89,7 +89,7 @@ type EntryResult struct {
 	NextExpiration time.Time
 }
 
-// ForEntries applies entry-level rules to a Finding's entries.
+// ForEntries applies the scanner's exceptions and the entry-level rules to a Finding's entries.
 func ForEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, now time.Time) EntryResult {
 	return ForStoredEntries(rules, f, entries, nil, now)
 }
@@ -100,7 +100,7 @@ type Recorded func(*Rule, findings.Entry) bool
 // ForStoredEntries is like ForEntries for entries that may have been read from a Finding, and so have no package type. For these, recorded
 // decides whether pkg:TYPE/* matches.
 func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, recorded Recorded, now time.Time) EntryResult {
-	matches := matchEntries(rules, f, entries, recorded, now)
+	matches := append(MatchExceptions(entries), matchEntries(rules, f, entries, recorded, now)...)
 	if len(matches) == 0 {
 		return EntryResult{Remaining: entries}
 	}

@@ -48,6 +48,9 @@ func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) 
 	decisions := []Decision{}
 	// Without a report, only the entries in the Finding's evidence are matched.
 	entries, matches := p.matchRules(f, *cmp.Or(view.Report, &findings.Report{Artifact: f.Spec.Evidence.Artifact, Entries: listStoredEntries(f)}))
+	for _, m := range suppression.MatchExceptions(entries) {
+		matches[m.Entry] = append(matches[m.Entry], m)
+	}
 	for i, e := range entries {
 		for _, m := range matches[i] {
 			decisions = append(decisions, newDecision(e, m))

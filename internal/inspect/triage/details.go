@@ -156,6 +156,7 @@ func (byID entryIndex) reset(entries []findings.Entry) {
 // listStoredEntries returns the entries in f's evidence. Only its upgrade plan stores their ecosystems.
 func listStoredEntries(f *candorv1alpha1.Finding) []findings.Entry {
 	entries := findings.StoredEntries(cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top)
+	history.RestoreExceptions(entries, &f.Spec)
 	for _, step := range cmp.Or(f.Spec.UpgradePlan, &candorv1alpha1.UpgradePlan{}).Steps {
 		for i := range entries {
 			if slices.Contains(step.Packages, entries[i].Package) {

@@ -127,8 +127,8 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 }
 
 // ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty, even those that suppress nothing. It
-// adds the cluster-scoped rules that the user cannot read but that the findings name. It reads no reports: a rule for single entries
-// counts for a Finding only after the manager has recorded it in evidence.suppressedBy.
+// adds the cluster-scoped rules that the user cannot read but that the findings name, and their exceptions in RHACS. It reads no
+// reports: a rule for single entries counts for a Finding only after the manager has recorded it in evidence.suppressedBy.
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
 	rules := s.inAny(namespaces)
 	exceptions, positions := []Exception{}, map[[3]string]int{}
@@ -165,6 +165,11 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 			hidesWholeFinding := r.SelectsWholeFindings() && r.Selects(f)
 			if hidesEntries || hidesWholeFinding {
 				add(Exception{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}, 1)
+			}
+		}
+		for _, reference := range named {
+			if r := byNamespace[f.Namespace].Find(reference); r != nil && r.Kind == suppression.KindRHACS {
+				add(describeRule(r), 1)
 			}
 		}
 		unreadable, _ := listUnreadable(byNamespace[f.Namespace], f)
@@ -218,6 +223,9 @@ func describeRule(r *suppression.Rule) Exception {
 	if r.Source != nil {
 		e.Covers = append(e.Covers, findings.FormatCount(len(r.Source.Status.Statements), "statement"))
 		e.Reason = "OpenVEX document by " + cmp.Or(r.Source.Status.Author, "an unknown author")
+	}
+	if r.Kind == suppression.KindRHACS {
+		e.Covers = append(e.Covers, "the CVEs that RHACS marks")
 	}
 	add := func(prefix string, values ...string) {
 		if text := strings.Join(values, ","); text != "" {

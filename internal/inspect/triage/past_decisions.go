@@ -34,11 +34,13 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 
 	if !at.Before(p.now) {
 		addMatching(details, all, p.now)
+		addException(details, r)
 	} else {
 		existing := slices.DeleteFunc(slices.Clone(all), func(rule suppression.Rule) bool {
 			return rule.Source == nil && p.rules.creationTime(&rule).After(at) // a restore resets the creation time of a VEXSource
 		})
 		addMatching(details, existing, at)
+		addException(details, r)
 
 		// Each further attempt is less exact, and applies only to the details that still have no rule.
 		for i := range existing {
@@ -58,6 +60,17 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 				d.Decisions = append(d.Decisions, Decision{Source: e.Kind + "/" + e.Name, ExpirationTime: e.ExpirationTime, Reason: e.Reason})
 			}
 		}
+	}
+}
+
+// addException adds the scanner's exception to the details of a Record. Unlike the other rules, it is recorded in the history.
+func addException(details []Detail, r *Record) {
+	rule := suppression.RuleOfException(r.Exception)
+	if rule == nil {
+		return
+	}
+	for i := range details {
+		details[i].Decisions = append(details[i].Decisions, newDecision(findings.Entry{}, suppression.Match{Rule: rule}))
 	}
 }
 

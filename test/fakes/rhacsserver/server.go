@@ -60,6 +60,7 @@ type Server struct {
 	// records holds the stored images, the least recently updated one first.
 	records []record
 	lookups int
+	state   State
 	// queries holds the search of each export request.
 	queries []string
 }
@@ -70,6 +71,8 @@ func Start() *Server {
 	mux.HandleFunc("GET /v1/export/vuln-mgmt/workloads", s.export)
 	mux.HandleFunc("GET /v1/images/{id}", s.getImage)
 	mux.HandleFunc("POST /v1/images/scan", s.scan)
+	mux.HandleFunc("GET /v1/clusters", s.listClusters)
+	mux.HandleFunc("GET /v2/vulnerability-exceptions", s.listExceptions)
 	s.Server = httptest.NewUnstartedServer(mux)
 	s.TLS = &tls.Config{Certificates: []tls.Certificate{s.ca.Issue("central")}}
 	s.EnableHTTP2 = true

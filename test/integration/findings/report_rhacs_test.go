@@ -99,6 +99,33 @@ var _ = Describe("The rhacs provider", func() {
 		Eventually(Outcome(db)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
+	It("suppresses a vulnerability while RHACS has an exception for it", func(ctx SpecContext) {
+		deferred := newWorkload("db", "CVE-2030-0003")
+		deferred.Containers[0].Scan.Vulnerabilities[0].State = "DEFERRED"
+		export(ctx, rhacsserver.NoFault, deferred)
+		Eventually(db).Should(And(
+			HaveField("Status.State", candorv1alpha1.FindingSuppressed), HaveField("Spec.Evidence.SuppressedBy", ConsistOf("RHACS/Deferral"))))
+		Expect(t.WritesDuring(ctx, func() {
+			RestartManager(ctx)
+			poll(ctx)
+		})).To(BeEmpty())
+
+		export(ctx, rhacsserver.NoFault, newWorkload("db", "CVE-2030-0003"))
+		Eventually(db).Should(HaveField("Status.State", candorv1alpha1.FindingOpen))
+	})
+
+	It("reports a disconnected Sensor, and still reads new vulnerabilities", func(ctx SpecContext) {
+		central.SetState(rhacsserver.State{Sensors: map[string]string{"prod": "UNHEALTHY"}})
+		export(ctx, rhacsserver.NoFault, newWorkload("db", "CVE-2030-0003", "CVE-2030-0004"))
+		Eventually(ready).WithContext(ctx).Should(Equal("False/ProviderUnavailable"))
+		Expect(policy.Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring("Sensor is disconnected"))))
+		Eventually(db).Should(HaveField("Spec.Evidence.Total", BeEquivalentTo(2)))
+
+		central.SetState(rhacsserver.State{Sensors: map[string]string{"prod": "HEALTHY"}})
+		poll(ctx)
+		Eventually(ready).WithContext(ctx).Should(Equal("True/Active"))
+	})
+
 	It("resolves fixed vulnerabilities, and writes nothing for an unchanged export or a restart", func(ctx SpecContext) {
 		Expect(t.WritesDuring(ctx, func() {
 			poll(ctx)

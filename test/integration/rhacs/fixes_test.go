@@ -226,6 +226,18 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		Expect(s.central.Scans()).To(ConsistOf(HaveField("ImageName", HaveSuffix(s.images["web:1.0.1"].Digest))))
 	})
 
+	It("requests no scan that could end a deferral for all images", func(ctx SpecContext) {
+		const deferred = "CVE-2099-0003"
+		s.disclose(rhacsserver.Vulnerability{CVE: deferred, Package: "zlib", Version: "1", Severity: "LOW", State: "DEFERRED"}, "web:1.0.0")
+		s.central.SetState(rhacsserver.State{Exceptions: []rhacsserver.Exception{
+			{CVE: deferred, Image: ".*/.*:.*", Status: "APPROVED", Expiry: "ANY_CVE_FIXABLE"},
+		}})
+		s.serve(rhacsserver.NoFault)
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(ConsistOf(haveCondition(candorv1alpha1.ReasonScanIncomplete, "the deferral of "+deferred)))
+		Expect(s.central.Scans()).To(BeEmpty())
+	})
+
 	It("creates no Findings from another cluster's workloads, and names the key cluster", func(ctx SpecContext) {
 		uid := s.uids["web"]
 		s.uids["web"] = "the UID of a namesake"

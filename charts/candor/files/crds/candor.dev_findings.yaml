@@ -202,7 +202,7 @@ spec:
                     type: integer
                   exploited:
                     description: |-
-                      exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
+                      exploited lists up to 250 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
                       first. An empty list does not guarantee that no exploits exist. To check whether the exploit data is up to date, see the
                       OperatingPolicy's ExploitDataAvailable condition.
                     items:
@@ -232,7 +232,7 @@ spec:
                       required:
                       - id
                       type: object
-                    maxItems: 10
+                    maxItems: 250
                     type: array
                     x-kubernetes-list-map-keys:
                     - id
@@ -277,7 +277,7 @@ spec:
                   suppressedBy:
                     description: |-
                       suppressedBy lists the names of up to 32 Suppressions that match at least one entry, or fewer if the names are long. Other kinds are
-                      listed as ClusterSuppression/NAME and VEXSource/NAME.
+                      listed as ClusterSuppression/NAME and VEXSource/NAME, and exceptions in RHACS as RHACS/Deferral and RHACS/FalsePositive.
                     items:
                       maxLength: 253
                       type: string
@@ -286,7 +286,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   suppressedExploited:
                     description: |-
-                      suppressedExploited lists up to 25 vulnerabilities that have known exploits and are suppressed, either in every package or with the
+                      suppressedExploited lists up to 250 vulnerabilities that have known exploits and are suppressed, either in every package or with the
                       whole Finding. The most recent additions to the KEV catalog come first.
                     items:
                       description: SuppressedExploit is a suppressed vulnerability
@@ -320,9 +320,9 @@ spec:
                             known to be used in ransomware attacks.
                           type: boolean
                         suppressedBy:
-                          description: suppressedBy names a Suppression that matches
-                            the vulnerability. Other kinds have the form ClusterSuppression/NAME
-                            or VEXSource/NAME.
+                          description: |-
+                            suppressedBy names a Suppression that matches the vulnerability. Other kinds have the form ClusterSuppression/NAME, VEXSource/NAME or
+                            RHACS/EXCEPTION.
                           maxLength: 272
                           minLength: 1
                           type: string
@@ -330,7 +330,7 @@ spec:
                       - id
                       - suppressedBy
                       type: object
-                    maxItems: 25
+                    maxItems: 250
                     type: array
                     x-kubernetes-list-type: atomic
                   suppressedExploitedTotal:
@@ -610,7 +610,13 @@ spec:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
                             format is internal to Candor.
-                          maxLength: 4096
+                          maxLength: 4608
+                          type: string
+                        exception:
+                          description: exception is set if an exception that was approved
+                            in RHACS suppresses the entry. The value is Deferral or
+                            FalsePositive.
+                          maxLength: 64
                           type: string
                         exploited:
                           description: exploited is true if the entry was known to
@@ -853,7 +859,13 @@ spec:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
                             format is internal to Candor.
-                          maxLength: 4096
+                          maxLength: 4608
+                          type: string
+                        exception:
+                          description: exception is set if an exception that was approved
+                            in RHACS suppresses the entry. The value is Deferral or
+                            FalsePositive.
+                          maxLength: 64
                           type: string
                         exploited:
                           description: exploited is true if the entry was known to

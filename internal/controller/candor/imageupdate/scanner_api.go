@@ -78,7 +78,7 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 	if err != nil {
 		return err
 	}
-	request := findings.ScanRequest{Time: u.Status.Scan.StartTime.Time}
+	request := findings.ScanRequest{Time: u.Status.Scan.StartTime.Time, Deferred: findings.ListDeferred(running)}
 	request.IsStoredByName = s.Cluster.StoresByName(imageupdate.ProviderOf(u))
 	if running != nil && running.IsClusterLocal {
 		request.Namespace = settings.Namespace

@@ -46,7 +46,14 @@ func fetch(ctx context.Context, connection findings.Connection, visit func(*unst
 		return err
 	}
 	s.findUID = connection.FindUID
-	return s.redact(s.export(ctx, connection.Client, nil, visit))
+	if err := s.export(ctx, connection.Client, nil, visit); err != nil {
+		return s.redact(err)
+	}
+
+	if s.isSensorDisconnected(ctx, connection.Client) {
+		return errSensorDisconnected
+	}
+	return nil
 }
 
 // Export is like the report type's Fetch, but uses a user's own credentials.

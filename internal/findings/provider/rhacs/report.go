@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 	"github.com/candor-dev/candor/internal/formats/sparse"
@@ -26,7 +27,8 @@ var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
 // imagePaths lists the fields of a storage.Image that Candor reads.
 var imagePaths = slices.Concat(
 	[]string{"id", "name.fullName", "notes", "isClusterLocal", "scan.scanTime", "scan.notes", "scan.operatingSystem", "scan.dataSource.id"},
-	sparse.Under("scan.components", "name", "version", "source", "location", "vulns.cve", "vulns.severity", "vulns.fixedBy", "vulns.summary"),
+	sparse.Under("scan.components", "name", "version", "source", "location"),
+	sparse.Under("scan.components.vulns", "cve", "severity", "fixedBy", "summary", "state"),
 )
 
 // Vulnerabilities returns the report type for the "rhacs" provider. Each entry is a vulnerability in a package. Each container in a
@@ -183,6 +185,10 @@ var (
 		"LOW_VULNERABILITY_SEVERITY": findings.Low, "MODERATE_VULNERABILITY_SEVERITY": findings.Medium,
 		"IMPORTANT_VULNERABILITY_SEVERITY": findings.High, "CRITICAL_VULNERABILITY_SEVERITY": findings.Critical,
 	}
+	// exceptions maps the states that a vulnerability has only while an approved exception is in force.
+	exceptions = map[string]candorv1alpha1.ScannerException{
+		"DEFERRED": candorv1alpha1.ExceptionDeferral, "FALSE_POSITIVE": candorv1alpha1.ExceptionFalsePositive,
+	}
 	languages = map[string]findings.Ecosystem{
 		"PYTHON": findings.EcosystemPyPI, "JAVA": findings.EcosystemMaven, "RUBY": findings.EcosystemGem, "NODEJS": findings.EcosystemNPM,
 		"GO": findings.EcosystemGo,
@@ -193,8 +199,8 @@ var (
 	}
 )
 
-// readEntries returns the valid vulnerabilities in a scan and describes the first invalid field. It includes vulnerabilities that are
-// deferred in RHACS, because they would otherwise appear to be fixed.
+// readEntries returns the valid vulnerabilities in a scan and describes the first invalid field. It includes vulnerabilities that have
+// an exception, because they would otherwise appear to be fixed.
 func readEntries(scan map[string]any) (entries []findings.Entry, problem string) {
 	distribution, _, _ := strings.Cut(text(scan, "operatingSystem"), ":")
 	eachItem := func(parent untrusted.Item, path, key string, read func(item untrusted.Item, path string)) {
@@ -222,6 +228,7 @@ func readEntries(scan map[string]any) (entries []findings.Entry, problem string)
 		eachItem(component, path, "vulns", func(vulnerability untrusted.Item, path string) {
 			entry.ID, entry.Fixed = vulnerability.Required("cve"), vulnerability.Text("fixedBy")
 			entry.Title = findings.Clean(vulnerability.Hint("summary"), findings.MaxTitleBytes)
+			entry.Exception = exceptions[vulnerability.Hint("state")]
 			if entry.Rank = ranks[vulnerability.Text("severity")]; vulnerability.Problem() == "" {
 				entries = append(entries, entry)
 			} else {

@@ -67,7 +67,7 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 		rhacsserver.Vulnerability{CVE: "CVE-2030-0001", Package: "openssl", Version: "3.0.1", FixedBy: "3.0.2", Severity: "CRITICAL"},
 		rhacsserver.Vulnerability{CVE: "CVE-2030-0002", Package: "openssl", Version: "3.0.1", Severity: "IMPORTANT", State: "DEFERRED"},
 		rhacsserver.Vulnerability{CVE: "CVE-2030-0003", Package: "flask", Version: "1.0", Severity: "MODERATE", Source: "PYTHON"},
-		rhacsserver.Vulnerability{CVE: "CVE-2030-0004", Package: "tool", Version: "1", Severity: "LOW", Source: "INFRASTRUCTURE"},
+		rhacsserver.Vulnerability{CVE: "CVE-2030-0004", Package: "tool", Version: "1", Severity: "LOW", Source: "INFRASTRUCTURE", State: "FALSE_POSITIVE"},
 		rhacsserver.Vulnerability{CVE: "CVE-2030-0005", Package: "zlib", Version: "1", Severity: "UNKNOWN"},
 	)
 	web.Containers = append(web.Containers,
@@ -83,9 +83,9 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 		OSFamily: "rhel", OSMajor: "9", HasPackages: true, IsStoredByName: true, Updated: today,
 		Entries: []findings.Entry{
 			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm, Part: findings.PartOS},
-			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS},
+			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS, Exception: "Deferral"},
 			{Rank: findings.Medium, ID: "CVE-2030-0003", Package: "flask", Installed: "1.0", Ecosystem: findings.EcosystemPyPI, Part: findings.PartApplication},
-			{Rank: findings.Low, ID: "CVE-2030-0004", Package: "tool", Installed: "1", Part: findings.PartApplication},
+			{Rank: findings.Low, ID: "CVE-2030-0004", Package: "tool", Installed: "1", Part: findings.PartApplication, Exception: "FalsePositive"},
 			{ID: "CVE-2030-0005", Package: "zlib", Installed: "1", Ecosystem: rpm, Part: findings.PartOS},
 		},
 	}}))

@@ -67,6 +67,10 @@ func (scanAPI) Scan(ctx context.Context, connection findings.Connection, r findi
 	if err != nil {
 		return nil, err
 	}
+	if err := checkDeferrals(ctx, connection, r); err != nil {
+		return nil, err
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, scanTimeout)
 	defer cancel()
 	image, err := s.scan(ctx, connection.Client, r)
