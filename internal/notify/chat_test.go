@@ -306,7 +306,7 @@ func TestAFixNamesTheImageThatBroughtIt(t *testing.T) {
 	s.Expect(s.textAfter(day)).To(HaveSuffix("Deployment/api (fixed by shop/api:1.1), Deployment/api (fixed by shop/api:1.2)"))
 
 	release("web", "shop/web:2.0@sha256:60fb", backlog)
-	s.Expect(s.textAfter(0)).To(match.Substrings("are fixed everywhere", "Deployment/web (fixed by shop/web:2.0 (new build))"))
+	s.Expect(s.textAfter(0)).To(match.Substrings("are no longer found by this channel's scans, after leaving 1 workload.", "Deployment/web (fixed by shop/web:2.0 (new build))"))
 }
 
 func TestOnlyProgramsReceiveTheHashInASummary(t *testing.T) {

@@ -31,6 +31,8 @@ type overview struct {
 	*sinkformat.Overview
 	updates nextstep.Index
 	todo    nextstep.List
+	// shared holds the containers that two scanners report on, and counted those of them that Progress.Places includes.
+	shared, counted sets.Set[findings.Identity]
 }
 
 // setFirstSteps adds the overview and the most urgent tasks to a chat sink's summary. It returns false if a Finding could not be read.
@@ -41,10 +43,13 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 		if !isRead {
 			return false
 		}
+		if isStaleCheck(whole) {
+			continue
+		}
 		// The summary also stands for the IDs that the latest scan lacks, because their return is not announced.
 		groups := slices.DeleteFunc(c.selectedGroups(whole), func(g ratedGroup) bool { return !g.IsPresent(c.now) })
 		if !isMissingScan(whole) { // The line about the scans counts these containers, which have failed no check.
-			countOpen(o.progressOf(whole), groups, len(alike))
+			o.countOpen(alike, groups)
 		}
 		c.addOpen(o, alike, groups)
 	}
@@ -83,9 +88,12 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 			return false
 		}
 		groups := c.selectedGroups(whole)
-		countChanges(o.progressOf(whole), groups, since)
+		countChanges(o.progressOf(whole), groups, o.placesOf(alike[:1]), since)
+		if isStaleCheck(whole) {
+			continue
+		}
 		open := slices.DeleteFunc(groups, func(g ratedGroup) bool { return g.Outcome != "" })
-		countOpen(o.progressOf(whole), open, len(alike))
+		o.countOpen(alike, open)
 		c.addOpen(o, alike, open)
 	}
 	o.ShortLived = c.countShortLived(list, since)
@@ -118,6 +126,8 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
 	o := &overview{Overview: &sinkformat.Overview{HasExploitData: c.HasExploitData}, updates: nextstep.NewIndex(c.Updates, time.Time{})}
 	o.ExploitOutages = c.ExploitOutages
+	o.shared = c.findSharedContainers(list)
+	o.counted = sets.New[findings.Identity]()
 	o.todo.IsIdle = c.listRunning().IsIdle
 	for _, f := range list {
 		isCountedByID := isSentByID(f) && !isMissingScan(f)
@@ -175,6 +185,40 @@ func (c chatPlanner) isOpenForSink(f *candorv1alpha1.Finding) bool {
 	return c.isRelevant(f) && verify.IsOpen(f.Status.VerificationOutcome) && !isSuppressed(f)
 }
 
+// isStaleCheck reports whether a Finding's failed checks have lost their report. That is how a deleted Role or Service looks, because Candor
+// may not read those kinds. Such checks are neither open nor a next step.
+func isStaleCheck(f *candorv1alpha1.Finding) bool {
+	return f.Spec.Observed == candorv1alpha1.OutcomeStale && !isVulnerability(f)
+}
+
+// findSharedContainers returns the containers for which the sink selects the vulnerabilities of more than one scanner.
+func (c chatPlanner) findSharedContainers(list []*candorv1alpha1.Finding) sets.Set[findings.Identity] {
+	seen, shared := sets.New[findings.Identity](), sets.New[findings.Identity]()
+	for _, f := range list {
+		if !isVulnerability(f) || !c.selects(f) {
+			continue
+		}
+		container := sinkformat.PlaceOf(f)
+		if seen.Has(container) {
+			shared.Insert(container)
+		}
+		seen.Insert(container)
+	}
+	return shared
+}
+
+func (o *overview) placesOf(alike []*candorv1alpha1.Finding) sinkformat.Places {
+	var places sinkformat.Places
+	for _, f := range alike {
+		if place := sinkformat.PlaceOf(f); isVulnerability(f) && o.shared.Has(place) {
+			places.Shared = append(places.Shared, place)
+		} else {
+			places.Single++
+		}
+	}
+	return places
+}
+
 func (o *overview) progressOf(f *candorv1alpha1.Finding) *sinkformat.Progress {
 	if isVulnerability(f) {
 		return &o.Vulnerabilities
@@ -199,7 +243,7 @@ func (c chatPlanner) groupAlike(list []*candorv1alpha1.Finding, since time.Time)
 		case h.ChangeTime.After(since), isPast(f.Status.DueTime, c.now), history.HeldRank(h, c.now) != findings.Unknown:
 			// Which IDs are new, overdue or held differs between the workloads of one image.
 			groups = append(groups, []*candorv1alpha1.Finding{f})
-		case h.Digest == "":
+		case h.Digest == "", isStaleCheck(f):
 			// The Finding has no open ID to count.
 		case isKnown:
 			groups[i] = append(groups[i], f)
@@ -237,43 +281,53 @@ func (c chatPlanner) selectedGroups(f *candorv1alpha1.Finding) []ratedGroup {
 	return groups
 }
 
-// countOpen counts IDs that are open in each of n Findings.
-func countOpen(p *sinkformat.Progress, groups []ratedGroup, n int) {
-	if len(groups) > 0 {
-		p.Findings += n
+// countOpen counts IDs that are open in each of some Findings.
+func (o *overview) countOpen(alike []*candorv1alpha1.Finding, groups []ratedGroup) {
+	if len(groups) == 0 {
+		return
 	}
+
+	p, places := o.progressOf(alike[0]), o.placesOf(alike)
+	p.Places += places.Single
+	for _, container := range places.Shared {
+		if !o.counted.Has(container) {
+			o.counted.Insert(container)
+			p.Places++
+		}
+	}
+
 	for _, g := range groups {
-		p.Open.Add(g.keys, n)
+		p.Open.Add(g.keys, places)
 		if g.urgency.Rank == findings.Critical {
-			p.Critical.Add(g.keys, n)
+			p.Critical.Add(g.keys, places)
 		}
 		if g.urgency.IsFixable {
-			p.Fixable.Add(g.keys, n)
+			p.Fixable.Add(g.keys, places)
 		}
 		if g.urgency.IsExploited {
-			p.Exploited.Add(g.keys, n)
+			p.Exploited.Add(g.keys, places)
 		}
 		if g.urgency.IsOverdue {
-			p.Overdue.Add(g.keys, n)
+			p.Overdue.Add(g.keys, places)
 		}
 	}
 }
 
 // countChanges counts the IDs that one Finding has gained and lost.
-func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) {
+func countChanges(p *sinkformat.Progress, groups []ratedGroup, places sinkformat.Places, since time.Time) {
 	for _, g := range groups {
 		switch {
 		case g.SuppressionTime.After(since):
-			p.Unsuppressed.Add(g.keys, 1)
+			p.Unsuppressed.Add(g.keys, places)
 		case g.AppearanceTime().After(since):
-			p.New.Add(g.keys, 1)
+			p.New.Add(g.keys, places)
 
 			// If the IDs have left and returned, both count, so that the changes add up to the open IDs.
 			if before, isKnown := g.BeforeReturn(); isKnown && wasOpenAt(g.EntryDates, since) {
-				countClosed(p, g.keys, before.EntryDates, since)
+				countClosed(p, g.keys, places, before.EntryDates, since)
 			}
 		}
-		countClosed(p, g.keys, g.EntryDates, since)
+		countClosed(p, g.keys, places, g.EntryDates, since)
 	}
 }
 
@@ -287,15 +341,15 @@ func wasOpenAt(dates candorv1alpha1.EntryDates, at time.Time) bool {
 }
 
 // countClosed counts IDs that were fixed after since, or that a scan has dropped without proof.
-func countClosed(p *sinkformat.Progress, keys []string, dates candorv1alpha1.EntryDates, since time.Time) {
+func countClosed(p *sinkformat.Progress, keys []string, places sinkformat.Places, dates candorv1alpha1.EntryDates, since time.Time) {
 	if !dates.ClosedTime.After(since) {
 		return
 	}
 	if dates.Outcome == candorv1alpha1.OutcomeStale {
-		p.Dropped.Add(keys, 1)
+		p.Dropped.Add(keys, places)
 	}
 	if dates.Outcome == candorv1alpha1.OutcomeResolved {
-		p.Fixed.Add(keys, 1)
+		p.Fixed.Add(keys, places)
 	}
 }
 

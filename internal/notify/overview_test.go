@@ -23,7 +23,9 @@ import (
 type fakeScanner struct {
 	own, all coverage.Scans
 	causes   []coverage.Cause
-	lists    int
+	// since is the Since of all containers.
+	since time.Time
+	lists int
 }
 
 func (*fakeScanner) IsStarting() bool { return false }
@@ -33,7 +35,7 @@ func (f *fakeScanner) CountReports() (own, all coverage.Scans) { return f.own, c
 func (f *fakeScanner) Containers() (containers []coverage.Container, isListed bool) {
 	f.lists++
 	for _, cause := range f.causes {
-		containers = append(containers, coverage.Container{Namespace: "team-a", Cause: cause})
+		containers = append(containers, coverage.Container{Namespace: "team-a", Cause: cause, Since: f.since})
 	}
 	return containers, f.causes != nil
 }

@@ -32,7 +32,8 @@ type Scanner interface {
 	IsStarting() bool
 	// CountReports counts the reports in the policy's namespaces, and in all namespaces. It makes no request.
 	CountReports() (own, all coverage.Scans)
-	// Containers lists the running containers in the policy's namespaces. The boolean is false if that fails.
+	// Containers lists the running containers in the policy's namespaces. The Since of one whose report is being replaced is
+	// the time when that report was deleted. The boolean is false if the list fails.
 	Containers() ([]coverage.Container, bool)
 }
 
@@ -141,6 +142,9 @@ func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans
 			scans.Accepted++
 		default:
 			causes[container.Cause]++
+			if timeRemaining(container.Since, c.Grace, c.now) == 0 {
+				scans.Lasting++
+			}
 		}
 		scans.Containers++
 		if causes[container.Cause] > causes[scans.Cause] { // the message names only the most frequent cause

@@ -47,6 +47,8 @@ type Target struct {
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
+	// Grace is how long a container can lack a report before that is a reason for a digest.
+	Grace time.Duration
 	// HasOwners is true if the OperatingPolicy sets spec.ownerLabel.
 	HasOwners bool
 	// Alerts is required if the sink has alert options. Pass the same value for as long as the sink exists.

@@ -236,5 +236,5 @@ func TestEachOutputFollowsAVulnerabilityThroughEveryEnding(t *testing.T) {
 
 	isSuccess := And(MatchRegexp("(?i)fixed"), ContainSubstring("web:v3"), Not(MatchRegexp(`error|evidence 0123|/pull/`)))
 	g.Expect(j.runCommands("updates", "fix web", "cve CVE-2026-1001", "why web")).To(HaveEach(isSuccess))
-	g.Expect(j.passDay()).To(HaveEach(And(isSuccess, ContainSubstring("CVE-2026-1001 is fixed everywhere"))))
+	g.Expect(j.passDay()).To(HaveEach(And(isSuccess, ContainSubstring("CVE-2026-1001 is no longer found"))))
 }

@@ -82,7 +82,7 @@ func TestASeverityWhoseOnlyIDIsExploitedKeepsItsDeadline(t *testing.T) {
 	r.period.Start, r.period.Due = noon, noon.Add(72*time.Hour)
 
 	timer := newFixTimer(findings.High)
-	timer.add(r, Window{End: noon})
+	timer.add(r, Window{End: noon}, nil)
 	NewWithT(t).Expect(timer.result()).To(And(HaveField("ExploitedDeadline", 72*time.Hour), HaveField("MinDeadline", BeZero())))
 }
 

@@ -149,10 +149,10 @@ func (b Basis) OfOwner(owner string) Basis {
 // MedianFixTime returns the median Record.TimeToFix of the unsuppressed IDs of any severity that were fixed in a Window. The boolean is
 // false if there are none.
 func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
-	timer := newFixTimer(0)
+	timer, shared := newFixTimer(0), findOverlaps(records)
 	for _, r := range records {
 		if r.IsFixed() {
-			timer.add(r, w)
+			timer.add(r, w, shared)
 		}
 	}
 	return timer.result().Median, timer.Fixed > 0

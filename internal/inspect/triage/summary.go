@@ -36,8 +36,7 @@ func (c Counts) Total() (total int) {
 type Tally struct {
 	Vulnerabilities int `json:"vulnerabilities"`
 	Containers      int `json:"containers"`
-	// Occurrences counts an ID once for each container. It is the unit of progress, because every fix changes it. A Window adds up the
-	// Records, so it counts an ID twice if two of them have it for one container. ListVulnerabilities counts it once.
+	// Occurrences counts an ID once for each container. It is the unit of progress, because every fix changes it.
 	Occurrences int `json:"occurrences"`
 }
 
@@ -96,12 +95,12 @@ type counter struct {
 	last *Record
 }
 
-func (c *counter) add(r *Record) {
+func (c *counter) add(r *Record, occurrences int) {
 	if !r.IsInSameContainer(c.last) {
 		c.tally.Containers++
 	}
 	c.last = r
-	c.tally.Occurrences += len(r.IDs)
+	c.tally.Occurrences += occurrences
 	if c.ids != nil {
 		c.tally.Vulnerabilities = c.ids.Insert(r.IDs...).Len()
 	}
@@ -116,10 +115,12 @@ func (w Window) count(records []*Record, needsIDs bool, states ...State) map[Sta
 			counters[i].ids = sets.New[string]()
 		}
 	}
+	shared := findOverlaps(records)
 	for _, r := range records {
 		for i := range counters {
-			if w.HasState(r, counters[i].state) {
-				counters[i].add(r)
+			hasState := func(r *Record) bool { return w.HasState(r, counters[i].state) }
+			if hasState(r) {
+				counters[i].add(r, shared.countNew(r, hasState))
 			}
 		}
 	}
@@ -201,6 +202,7 @@ func Summarize(records []*Record, w Window) Summary {
 	slices.Reverse(s.Days)
 	var byRank [len(Counts{})]*fixTimer
 	var lastKnown []*Record
+	shared := findOverlaps(records)
 	for _, r := range records {
 		if !r.IsPresentDuring(w.Start, w.End) {
 			continue
@@ -208,11 +210,11 @@ func Summarize(records []*Record, w Window) Summary {
 		if byRank[r.Rank] == nil {
 			byRank[r.Rank] = newFixTimer(r.Rank)
 		}
-		byRank[r.Rank].add(r, w)
+		byRank[r.Rank].add(r, w, shared)
 		if r.IsLastKnown {
 			lastKnown = append(lastKnown, r)
 		}
-		addToDays(s.Days, r)
+		addToDays(s.Days, r, shared)
 	}
 	s.OfLastKnown = w.Totals(lastKnown)
 	for _, timer := range slices.Backward(byRank[:]) {
@@ -224,7 +226,7 @@ func Summarize(records []*Record, w Window) Summary {
 }
 
 // addToDays counts a Record on the days on which it was open.
-func addToDays(days []Day, r *Record) {
+func addToDays(days []Day, r *Record, shared overlaps) {
 	// The days are sorted, so the Record is open on one range of them. Absences are the times within that range during which the IDs were
 	// suppressed, or their workload did not exist.
 	days = days[sort.Search(len(days), func(i int) bool { return r.hasAppearedBy(days[i].Time) }):]
@@ -232,15 +234,22 @@ func addToDays(days []Day, r *Record) {
 	absences := history.Absences(r.EntryDates)
 	for i := range days {
 		t := days[i].Time
-		if slices.ContainsFunc(absences, func(a history.Absence) bool { return !t.Before(a.Start) && t.Before(a.End) }) {
+		if isAbsentAt(absences, t) {
 			continue
 		}
+		n := shared.countNew(r, func(other *Record) bool {
+			return other.IsOpenAt(t) && !isAbsentAt(history.Absences(other.EntryDates), t)
+		})
 		if r.IsLastKnown && !r.ClosedTime.After(days[i].Time) {
-			days[i].LastKnown += len(r.IDs)
+			days[i].LastKnown += n
 		} else {
-			days[i].Open[r.Rank] += len(r.IDs)
+			days[i].Open[r.Rank] += n
 		}
 	}
+}
+
+func isAbsentAt(absences []history.Absence, t time.Time) bool {
+	return slices.ContainsFunc(absences, func(a history.Absence) bool { return !t.Before(a.Start) && t.Before(a.End) })
 }
 
 // fixTimer computes a FixTime.
@@ -254,7 +263,7 @@ func newFixTimer(rank findings.Rank) *fixTimer {
 	return &fixTimer{FixTime{Rank: rank}, map[time.Duration]int{}}
 }
 
-func (t *fixTimer) add(r *Record, w Window) {
+func (t *fixTimer) add(r *Record, w Window, shared overlaps) {
 	hasDeadline := !r.period.Due.IsZero()
 	allowed := r.period.Due.Sub(r.period.Start)
 	if hasDeadline && r.IsExploited {
@@ -265,12 +274,13 @@ func (t *fixTimer) add(r *Record, w Window) {
 	if !r.IsFixedDuring(w.Start, w.End) {
 		return
 	}
-	t.Fixed += len(r.IDs)
-	t.durations[r.TimeToFix()] += len(r.IDs)
+	n := shared.countNew(r, func(other *Record) bool { return other.IsFixedDuring(w.Start, w.End) })
+	t.Fixed += n
+	t.durations[r.TimeToFix()] += n
 	if hasDeadline {
-		t.WithDeadline += len(r.IDs)
+		t.WithDeadline += n
 		if !r.ClosedTime.After(r.Deadline.Due) {
-			t.OnTime += len(r.IDs)
+			t.OnTime += n
 		}
 	}
 }

@@ -27,6 +27,9 @@ const (
 	maxNewsLabel     = 70
 )
 
+// allClear claims only what the scans show. A scanner also misses a package that a new image has merely packed or bundled.
+const allClear = "no longer found by this channel's scans, after leaving"
+
 // newsWording holds each change's wording in a title, and in a sentence about one or several IDs.
 var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsNew:           {"new", "is new in", "are new in"},
@@ -39,7 +42,7 @@ var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsDueSoon:       {"due soon", "is due soon in", "are due soon in"},
 	NewsFixAvailable:  {"now fixable", "can now be fixed in", "can now be fixed in"},
 	NewsUnsuppressed:  {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
-	NewsFixed:         {"fixed", "is fixed everywhere in this channel's scans, most recently in", "are fixed everywhere in this channel's scans, most recently in"},
+	NewsFixed:         {"no longer found", "is " + allClear, "are " + allClear},
 	NewsReached:       {"found in more workloads", "was also found in", "were also found in"},
 	NewsFixedInSome:   {"fixed in some workloads", "was fixed in", "were fixed in"},
 	NewsAdded:         {title: "with known problems added"},

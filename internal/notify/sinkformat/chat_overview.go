@@ -106,11 +106,11 @@ func (c counts) inParentheses() string {
 func (m Message) describeOpen(s Summary, stale int) section {
 	o := m.Overview
 	var lines section
-	if v := o.Vulnerabilities; v.Findings > 0 {
+	if v := o.Vulnerabilities; v.Places > 0 {
 		details := v.describeRisks().with(len(v.Fixable.ids), "with a fix")
 		lines = append(lines, line{bold("Vulnerabilities"), plain(": %s.", v.describeOpen(details, "container"))})
 	}
-	if c := o.Checks; c.Findings > 0 {
+	if c := o.Checks; c.Places > 0 {
 		lines = append(lines, line{bold("Failed checks"), plain(": %s.", c.describeOpen(c.describeRisks(), "resource"))})
 	}
 	if o.Secrets > 0 {
@@ -140,7 +140,7 @@ func (p Progress) describeRisks() counts {
 // describeOpen returns a text such as "12 open (2 critical), with 30 occurrences in 4 containers".
 func (p Progress) describeOpen(details counts, place string) string {
 	return fmt.Sprintf("%d open%s, with %s in %s", len(p.Open.ids), details.inParentheses(),
-		findings.FormatCount(p.Open.occurrences, "occurrence"), findings.FormatCount(p.Findings, place))
+		findings.FormatCount(p.Open.countOccurrences(), "occurrence"), findings.FormatCount(p.Places, place))
 }
 
 func (o *Overview) describeExploited() section {
@@ -175,7 +175,7 @@ func (o *Overview) describeNoExploits() section {
 		omitted = append(omitted, "without a fix")
 	}
 	switch {
-	case o.Vulnerabilities.Findings == 0 || len(o.describeExploited()) > 0:
+	case o.Vulnerabilities.Places == 0 || len(o.describeExploited()) > 0:
 		return nil
 	case !o.HasExploitData && o.ExploitOutages.KEV != nil: // describeOutage has the cause
 		return section{{bold("Exploited"), plain(": unknown.")}}
@@ -235,8 +235,8 @@ func (o *Overview) describeProgress(windowSeconds int64) section {
 	}
 	var sentences []string
 	add := func(change string, t Tally, count func(int) string) {
-		if t.occurrences > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s of %s %s", findings.FormatCount(t.occurrences, "occurrence"), count(len(t.ids)), change))
+		if n := t.countOccurrences(); n > 0 {
+			sentences = append(sentences, fmt.Sprintf("%s of %s %s", findings.FormatCount(n, "occurrence"), count(len(t.ids)), change))
 		}
 	}
 	add("fixed", o.Vulnerabilities.Fixed, countVulnerabilities)

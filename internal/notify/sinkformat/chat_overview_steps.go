@@ -141,7 +141,7 @@ func (s Todo) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
 
 // describeProblem returns a line such as "nginx:1.27 in 3 containers has CRITICAL CVE-2026-1234".
 func (s Todo) describeProblem() line {
-	resource, count := s.Workload.Resource.String(), len(s.Task.Findings)
+	resource, count := s.Workload.Resource.String(), countPlaces(s.Task.Findings)
 	switch {
 	case s.Task.Kind == nextstep.Inspect:
 		return line{code(resource, maxNewsName)}
@@ -156,4 +156,13 @@ func (s Todo) describeProblem() line {
 	}
 	subject := line{code(cmp.Or(s.Workload.ImageName(), resource), maxNewsName), plain("%s has %s ", where, s.IDs[0].Rank)}
 	return slices.Concat(subject, describeIDs(s.IDs, true), line{plain(".")})
+}
+
+// countPlaces counts a container or a resource once, even if it has Findings from two scanners.
+func countPlaces(list []*candorv1alpha1.Finding) int {
+	places := map[findings.Identity]bool{}
+	for _, f := range list {
+		places[PlaceOf(f)] = true
+	}
+	return len(places)
 }

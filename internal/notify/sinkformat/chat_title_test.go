@@ -37,7 +37,7 @@ func overviewWith(open, critical, exploited int) *Overview {
 	o := &Overview{}
 	for tally, n := range map[*Tally]int{&o.Vulnerabilities.Open: open, &o.Vulnerabilities.Critical: critical, &o.Vulnerabilities.Exploited: exploited} {
 		for i := range n {
-			tally.Add([]string{fmt.Sprint(i)}, 1)
+			tally.Add([]string{fmt.Sprint(i)}, Places{Single: 1})
 		}
 	}
 	return o
@@ -62,8 +62,8 @@ func TestTitles(t *testing.T) {
 		"3 vulnerabilities (1 CRITICAL, 1 exploited) new in the cluster": news(lineWith(NewsNew, exploitedMedium, critical, high)),
 		"CVE-1 (MEDIUM) now exploited in the cluster":                    news(lineWith(NewsExploited, exploitedMedium)),
 		"CVE-1 (HIGH) now fixable in the cluster":                        news(lineWith(NewsFixAvailable, high)),
-		"CVE-1 fixed in the cluster":                                     news(lineWith(NewsFixed, exploitedCritical)),
-		"CVE-1 fixed in the cluster (owner payments)":                    owned,
+		"CVE-1 no longer found in the cluster":                           news(lineWith(NewsFixed, exploitedCritical)),
+		"CVE-1 no longer found in the cluster (owner payments)":          owned,
 		"CVE-1 (CRITICAL) overdue; CVE-1 (HIGH) new in the cluster":      news(lineWith(NewsNew, high), lineWith(NewsOverdue, critical)),
 		"2 Findings (1 CRITICAL) new; 1 Finding resolved in the cluster": {Kind: KindEvents, Events: []Event{
 			{Type: "Resolved", Severity: "CRITICAL"}, {Type: "Created", Severity: "HIGH"}, {Type: "Created", Severity: "CRITICAL"},

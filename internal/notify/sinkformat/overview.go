@@ -72,11 +72,11 @@ func (o *Omissions) AddExploits(f *candorv1alpha1.Finding) {
 	switch outcome := f.Status.VerificationOutcome; {
 	case outcome == candorv1alpha1.OutcomeStale:
 		for _, v := range f.Spec.Evidence.Exploited {
-			o.stale.Add([]string{v.ID}, 1)
+			o.stale.Add([]string{v.ID}, Places{})
 		}
 	case verify.IsOpen(outcome):
 		for _, v := range f.Spec.Evidence.SuppressedExploited {
-			o.suppressed.Add([]string{v.ID}, 1)
+			o.suppressed.Add([]string{v.ID}, Places{})
 		}
 	}
 }
@@ -86,29 +86,61 @@ type Progress struct {
 	Open, Critical, Fixable, Exploited, Overdue Tally
 	// These cover the time since the previous digest. A dropped ID has left the reports without a fix.
 	New, Unsuppressed, Fixed, Dropped Tally
-	// Findings is the number of Findings with open IDs.
-	Findings int
+	// Places is the number of containers or resources with open IDs.
+	Places int
 }
 
-// Tally counts distinct IDs, and their occurrences in Findings.
+// Places describes the containers or resources of some Findings.
+type Places struct {
+	// Single is the number of those that only one scanner reports on.
+	Single int
+	// Shared lists the others, without their providers.
+	Shared []findings.Identity
+}
+
+// PlaceOf returns the identity of a Finding without its provider.
+func PlaceOf(f *candorv1alpha1.Finding) findings.Identity {
+	place := findings.IdentityOf(f)
+	place.Provider = ""
+	return place
+}
+
+// Tally counts distinct IDs, and their occurrences.
 type Tally struct {
-	ids         sets.Set[string]
-	occurrences int
+	ids sets.Set[string]
+	// single is the number of occurrences in Places.Single, and shared holds the lists of IDs in each of the other places.
+	single int
+	shared map[findings.Identity][][]string
 }
 
-// Add counts IDs that occur in each of some Findings.
-func (t *Tally) Add(ids []string, findings int) {
+// Add counts IDs that occur in each of some places. It keeps ids.
+func (t *Tally) Add(ids []string, places Places) {
 	if t.ids == nil {
 		t.ids = sets.New[string]()
+		t.shared = map[findings.Identity][][]string{}
 	}
 	t.ids.Insert(ids...)
-	t.occurrences += len(ids) * findings
+	t.single += len(ids) * places.Single
+	for _, container := range places.Shared {
+		t.shared[container] = append(t.shared[container], ids)
+	}
+}
+
+// countOccurrences counts an ID once in a container, even if two scanners report it.
+func (t Tally) countOccurrences() int {
+	n := t.single
+	for _, lists := range t.shared {
+		n += sets.New(slices.Concat(lists...)...).Len()
+	}
+	return n
 }
 
 // Scans describes how much the vulnerability scanner covers.
 type Scans struct {
 	// Containers is the number of running containers, of which Scanned have a current report. Suppressions accept that Accepted have none.
 	Containers, Scanned, Accepted int
+	// Lasting is the number of the others that have had none for the grace period. The rest may only be waiting for a rescan.
+	Lasting int
 	// Cause is the most common reason why the others have none.
 	Cause coverage.Cause
 	// IsUnknown is true if the containers could not be listed.
@@ -192,7 +224,7 @@ func (m Message) ListConcerns() []string {
 	add(summary.Overdue > 0, "overdue", sets.List(overdue))
 	add(len(o.Vulnerabilities.Exploited.ids) > 0, "exploited", sets.List(o.Vulnerabilities.Exploited.ids))
 
-	add(o.Scans.Cause != "", "unscanned", o.Scans.Containers-o.Scans.Scanned-o.Scans.Accepted)
+	add(o.Scans.Lasting > 0, "unscanned", o.Scans.Lasting)
 	add(!o.Scans.StoppedTime.IsZero(), "scans stopped")
 	add(o.Scans.IsUnknown, "scans unknown")
 	add(o.ExploitOutages.KEV != nil, "KEV outage")
@@ -200,8 +232,8 @@ func (m Message) ListConcerns() []string {
 	return concerns
 }
 
-func (p Progress) isEmpty() bool { return p.Open.occurrences == 0 && !p.hasChanges() }
+func (p Progress) isEmpty() bool { return len(p.Open.ids) == 0 && !p.hasChanges() }
 
 func (p Progress) hasChanges() bool {
-	return p.New.occurrences+p.Unsuppressed.occurrences+p.Fixed.occurrences+p.Dropped.occurrences > 0
+	return len(p.New.ids)+len(p.Unsuppressed.ids)+len(p.Fixed.ids)+len(p.Dropped.ids) > 0
 }

@@ -63,7 +63,7 @@ var _ = Describe("Notifications", func() {
 		Eventually(t.NotificationKinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
 		for _, chat := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
 			Eventually(t.NotificationKinds(chat)).Should(HaveExactElements(
-				match.Substrings("prod-eu", "Findings", t.Name), match.Substrings("prod-eu", " fixed in "+t.Name)))
+				match.Substrings("prod-eu", "Findings", t.Name), match.Substrings("prod-eu", " no longer found in "+t.Name)))
 		}
 		Eventually(func() []sinkserver.Event {
 			all := t.Notifications(sinkserver.Alertmanager)()

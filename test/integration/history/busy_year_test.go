@@ -189,7 +189,7 @@ func TestChatIsNotNotifiedThatAnUpgradeEndsAStaleRun(t *testing.T) {
 	verify.SetObserved(f, candorv1alpha1.OutcomeStale)
 	c.api.save(f, false)
 
-	c.Expect(postsDuring(2 * day)).NotTo(MatchRegexp("(?i)deleted|ended|fixed everywhere"))
+	c.Expect(postsDuring(2 * day)).NotTo(MatchRegexp("(?i)deleted|ended|no longer found"))
 	c.Expect(c.api.current(f)).To(HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeWorkloadGone))
 
 	ci.remove(current)
@@ -209,7 +209,7 @@ func TestTheReportOfAJobThatFinishedAWeekAgoPreventsNoAllClear(t *testing.T) {
 
 	c.release(application, "git", 2)
 	c.runFor(time.Hour)
-	c.Expect(fmt.Sprint(c.chat.posts)).To(ContainSubstring("fixed everywhere"))
+	c.Expect(fmt.Sprint(c.chat.posts)).To(ContainSubstring("no longer found"))
 }
 
 func TestRepeatedRunsWaitAWeekForAFailingSink(t *testing.T) {

@@ -135,7 +135,7 @@ func (s *simulation) receiveLines(to *sink, p post) {
 				s.checkHiddenExploit(to, id)
 			case line.fact() != "":
 				s.receiveFact(to, first, id, line.fact())
-			case strings.Contains(line.verb, "fixed everywhere"):
+			case strings.Contains(line.verb, "no longer found"):
 				s.checkFixedEverywhere(to, id)
 			}
 		}

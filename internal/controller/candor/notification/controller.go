@@ -84,7 +84,10 @@ type Reconciler struct {
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
+	// Grace is how long a container can lack a report before that is a reason for a digest.
+	Grace time.Duration
 
+	reportChanges reportChanges
 	// memories maps each SinkKey to its *sinkMemory.
 	memories sync.Map
 	// policyMemories maps a SinkKey without a sink to the *policyMemory.
@@ -113,6 +116,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(), ExploitOutages: r.Exploits.Outages(),
+		Grace: r.Grace,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)

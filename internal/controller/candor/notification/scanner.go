@@ -100,6 +100,9 @@ func (s *scanner) listContainers() ([]coverage.Container, error) {
 		if err != nil {
 			return nil, err
 		}
+		if err := s.dateMissingReports(namespace, checked.Containers); err != nil {
+			return nil, err
+		}
 		containers = append(containers, checked.Containers...)
 	}
 	return containers, nil

@@ -34,6 +34,7 @@ type sinkQueue = workqueue.TypedRateLimitingInterface[SinkKey]
 
 // SetupWithManager registers the notification controller, which serves the sinks of SignalPolicies.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[SinkKey]) error {
+	r.Reports.AddReportHandler(r.recordReportChange) // the other controller shares the result
 	return r.setUp(mgr, options, "notification", &candorv1alpha1.SignalPolicy{})
 }
 
