@@ -110,6 +110,8 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 		state = fmt.Sprint(step.PullRequest, defect)
 	case step.Candidate == nil: // The step is advice or a failed search, which only the reason identifies.
 		state += step.Reason
+	case imageupdate.IsHarmful(step.Candidate): // A later search can add this warning, for example after the values have changed.
+		state += "harmful"
 	case step.Candidate.Unconfirmed != nil: // A later scan can add this warning to a proposal that the sink has received.
 		state += "unconfirmed"
 	}

@@ -128,7 +128,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// Versions before 0.11.0 did not record whether a message had the link, and an upgrade must not repeat it.
 			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
 			continue
-		case !isChat && u.Status.TradeOff != nil, !isChat && u.Status.Offer().Unconfirmed != nil:
+		case !isChat && u.Status.TradeOff != nil, !isChat && u.Status.Offer().Unconfirmed != nil, !isChat && imageupdate.IsHarmful(u.Status.Offer()):
 			// A program may deploy whatever it receives, but these need a person's decision. Alertmanager does not receive them either.
 			continue
 		case isChat && step.AwaitsRollout:

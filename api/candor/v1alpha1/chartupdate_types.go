@@ -66,10 +66,61 @@ type ChartUpdate struct {
 	// +kubebuilder:validation:MaxLength=512
 	NotCompared string `json:"notCompared,omitempty"`
 
+	// harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+	// needs a review.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Harms []Harm `json:"harms,omitempty"`
+
+	// omittedHarms is the number of further items that do not fit in harms.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	OmittedHarms int32 `json:"omittedHarms,omitempty"`
+
 	// entriesHash changes when the Findings about another image of the release change. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EntriesHash string `json:"entriesHash,omitempty"`
+}
+
+// HarmType is what a version of a chart does to a resource. Clients must accept unknown values.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=32
+type HarmType string
+
+// Types of harm.
+const (
+	// HarmDeleted means that the version lacks a CRD, a volume, a claim or a Namespace, which the deployer can then delete.
+	HarmDeleted HarmType = "Deleted"
+	// HarmUnmounted means that a claim remains, but that no workload of the release uses it.
+	HarmUnmounted HarmType = "Unmounted"
+	// HarmRefused means that the version changes an immutable field.
+	HarmRefused HarmType = "Refused"
+)
+
+// Harm is a change to a resource that loses data, or that the API server refuses.
+type Harm struct {
+	// type is Deleted, Unmounted or Refused.
+	// +required
+	Type HarmType `json:"type,omitempty"`
+
+	// kind is the kind of the resource.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// name is the name of the resource.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+
+	// field is the path of the immutable field, such as spec.selector. It is set if the type is Refused.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Field string `json:"field,omitempty"`
 }
 
 // ImageChange is an image that a candidate replaces.

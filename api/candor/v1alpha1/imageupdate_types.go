@@ -463,6 +463,12 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	PinnedRepositories []string `json:"pinnedRepositories,omitempty"`
 
+	// runningTag is the release that the running digest is. It differs from spec.image.tag if a newer tag has that digest. Candidates
+	// then follow this tag.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	RunningTag string `json:"runningTag,omitempty"`
+
 	// variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
 	// 3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
 	// +optional

@@ -18,6 +18,8 @@ const (
 	ObjectionRejected Objection = "Rejected"
 	// ObjectionOtherDigest means that the pull request pins a digest that its tag does not refer to.
 	ObjectionOtherDigest Objection = "OtherDigest"
+	// ObjectionDowngrade means that the running digest is that of a later version than the pull request sets.
+	ObjectionDowngrade Objection = "Downgrade"
 	// ObjectionOtherUpdate means that an ImageUpdate in another namespace has a graver objection.
 	ObjectionOtherUpdate Objection = "OtherUpdate"
 	// ObjectionScanPending means that the version awaits its first scan.
@@ -38,10 +40,16 @@ const (
 	ObjectionTakenBack Objection = "TakenBack"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
 	ObjectionTradeOff Objection = "TradeOff"
+	// ObjectionDataLoss means that a version of a chart removes or renames a CRD, a volume, a claim or a Namespace.
+	ObjectionDataLoss Objection = "DataLoss"
+	// ObjectionImmutableField means that the API server would refuse a change that a version of a chart makes.
+	ObjectionImmutableField Objection = "ImmutableField"
 	// ObjectionUnconfirmedRemovals means that the scanner may not have checked the system packages of the version.
 	ObjectionUnconfirmedRemovals Objection = "UnconfirmedRemovals"
 	// ObjectionMajorUpdate means that the major version changes.
 	ObjectionMajorUpdate Objection = "MajorUpdate"
+	// ObjectionUnknownVersion means that a tag without a version number has a new digest, which can be any version.
+	ObjectionUnknownVersion Objection = "UnknownVersion"
 	// ObjectionNone means that Candor has no objection. The pull request can still have changes that Candor has not checked.
 	ObjectionNone Objection = "None"
 )
@@ -54,9 +62,9 @@ type PullRequestJudgment struct {
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and
-	// failed checks are in status.pullRequest.caveat.
+	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, Downgrade, OtherUpdate,
+	// ScanPending, NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, DataLoss, ImmutableField,
+	// UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts and failed checks are in status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`
 

@@ -28,6 +28,9 @@ type Candidate struct {
 	Changes []Change
 	// NotCompared names the images that can change too, although Changes cannot show it. It can be empty.
 	NotCompared string
+	// Harms and OmittedHarms are the values for the status.
+	Harms        []candorv1alpha1.Harm
+	OmittedHarms int32
 	// Verdict is set if the version needs no scan. Message explains it, and Reason is the condition's reason if it is Unknown.
 	Verdict         candorv1alpha1.Verdict
 	Reason, Message string
@@ -83,6 +86,9 @@ func (s *selection) try(ctx context.Context, version string) (*Candidate, error)
 	r = r.withArguments(s.passed)
 	c.Source = used.source
 	c.Image = findSuccessor(s.affected[0], r.containers)
+	if r.failure == nil {
+		c.setHarms(listHarms(s.base.resources, r.resources))
+	}
 
 	// Values that Candor cannot read make the schema reject both versions.
 	rejected := slices.DeleteFunc(slices.Clone(r.schemaErrors), func(e string) bool { return slices.Contains(s.base.schemaErrors, e) })
@@ -111,6 +117,9 @@ func (s *selection) try(ctx context.Context, version string) (*Candidate, error)
 func (c *Candidate) Decline(problem string) {
 	c.Changes, c.Verdict, c.Reason = nil, candorv1alpha1.VerdictUnknown, candorv1alpha1.ReasonChartNotComparable
 	c.Message = fmt.Sprintf("Chart version %s %s, so Candor cannot compare it. Review that version yourself.", c.Version, problem)
+	if len(c.Harms) > 0 {
+		c.Message += " It " + imageupdate.DescribeHarms(&candorv1alpha1.ChartUpdate{Harms: c.Harms, OmittedHarms: c.OmittedHarms}) + "."
+	}
 }
 
 func isAboutOneVersion(f *fault.Fault) bool {

@@ -26,6 +26,7 @@ type rendering struct {
 	files, omitted, schemaErrors []string
 	charts                       []usedChart
 	hints                        []hint
+	resources                    []render.Object
 	// missing is set if the rendering ended because this chart could not be downloaded.
 	missing *render.Chart
 	// failure is set if the same inputs would fail again.
@@ -82,7 +83,7 @@ func (s *search) render(ctx context.Context, inputs string, v variant) (*renderi
 		}
 		r, err := s.runRenderer(ctx, v)
 		if r != nil {
-			items := len(r.containers) + len(r.arguments) + len(r.hints) + len(r.files) + len(r.charts) + len(r.schemaErrors)
+			items := len(r.containers) + len(r.arguments) + len(r.hints) + 2*len(r.resources) + len(r.files) + len(r.charts) + len(r.schemaErrors)
 			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*items)
 		}
 		return r, err
@@ -147,6 +148,7 @@ func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error)
 		return nil, err
 	}
 	r.hints = hintsOf(result)
+	r.resources = resourcesOf(result)
 	r.arguments = argumentsOf(result, s.Namespace)
 	r.containers, r.files, r.omitted, r.schemaErrors = containersOf(result, s.Namespace), result.Files, result.Omitted, result.SchemaErrors
 	return r, nil

@@ -15,6 +15,9 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
+// maxWithinScope leaves room in the status for the versions of other pull requests, and for the newest one.
+const maxWithinScope = imageupdate.MaxStored - imageupdate.MaxOtherVersions - 1
+
 // selection chooses the candidates, once the search has found the chart that sets the image.
 type selection struct {
 	*search
@@ -99,7 +102,10 @@ func (s *selection) addWithinScope(ctx context.Context) error {
 	}
 
 	for _, version := range newer[:min(len(newer), maxTriedVersions)] {
-		if len(s.result.Candidates) == limit {
+		// If all candidates do harm, an earlier version that does none gets a further place.
+		isFull := len(s.result.Candidates) >= limit
+		hasFurtherPlace := len(s.result.Candidates) < maxWithinScope && lacksHarmless(s.result.Candidates)
+		if isFull && !hasFurtherPlace {
 			break
 		}
 
@@ -108,7 +114,7 @@ func (s *selection) addWithinScope(ctx context.Context) error {
 			return err
 		case c == nil:
 			s.result.Newer--
-		default:
+		case !isFull || c.isHarmless():
 			s.result.Candidates = append(s.result.Candidates, *c)
 		}
 	}

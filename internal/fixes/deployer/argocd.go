@@ -143,8 +143,9 @@ type ApplicationSpec struct {
 		Automated *struct {
 			Enabled  *bool
 			SelfHeal bool
+			Prune    bool
 
-			_ struct{} `inert:"allowEmpty prune"`
+			_ struct{} `inert:"allowEmpty"`
 		}
 
 		_ struct{} `inert:"managedNamespaceMetadata retry"`
@@ -267,8 +268,10 @@ type HelmOptions struct {
 		ForceString bool
 	}
 	FileParameters []struct{ Name, Path string }
+	// SkipCrds omits the chart's crds directory.
+	SkipCrds bool
 
-	_ struct{} `inert:"passCredentials skipCrds skipSchemaValidation skipTests version"`
+	_ struct{} `inert:"passCredentials skipSchemaValidation skipTests version"`
 }
 
 // KustomizeOptions are the changes that Argo CD makes to a kustomization.

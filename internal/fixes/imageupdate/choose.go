@@ -17,12 +17,13 @@ import (
 // for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	status := withSharedPullRequest(u, others).Status
+	status.Candidates = withoutDowngrades(u, status.Candidates)
 	best := Choose(&status)
 
 	// Choose gives a tie to the first candidate, and the newest minor version can be listed before a nearer one. The nearest must win, so
 	// the choice is repeated in that order. The current offer stays, because users have been notified of it.
 	if best != nil && best.Chart == nil && distanceOf(u, best.Tag) == UpdateMinor && !IsSame(best, u.Status.Offer()) {
-		status.Candidates = sortNearestMinorFirst(u)
+		status.Candidates = withoutDowngrades(u, sortNearestMinorFirst(u))
 		best = Choose(&status)
 	}
 
@@ -30,6 +31,11 @@ func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpda
 		return nil
 	}
 	return best
+}
+
+// withoutDowngrades omits the downgrades, which are candidates only if another pull request sets them.
+func withoutDowngrades(u *candorv1alpha1.ImageUpdate, candidates []candorv1alpha1.Candidate) []candorv1alpha1.Candidate {
+	return slices.DeleteFunc(slices.Clone(candidates), func(c candorv1alpha1.Candidate) bool { return IsDowngrade(u, c.Tag) })
 }
 
 // withSharedPullRequest returns a shallow copy of u that has the pinned and the declined versions of the whole release. A tag that
@@ -123,8 +129,10 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 	case pr.Declines(c), lacksDraft(pr, c):
 		return false
 	case pr.Ownership() == candorv1alpha1.ExternalPullRequest:
-		// The external pull request stays open, so a second one would compete with it, and must remove more urgent vulnerabilities.
-		return Supersedes(c, pinned) && removesMoreUrgent(c, pinned)
+		// The external pull request stays open, so a second one would compete with it, and must remove more urgent vulnerabilities,
+		// or avoid its harm.
+		isWorthCompeting := removesMoreUrgent(c, pinned) || AvoidsHarm(c, pinned)
+		return Supersedes(c, pinned) && isWorthCompeting
 	default:
 		return Supersedes(c, pinned)
 	}
@@ -132,7 +140,7 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 
 // Supersedes reports whether c is worth another review. The first difference decides: a gain that needs no unconfirmed removals wins,
 // then the one that removes more exploits, and then a better candidate over a trade-off. Otherwise, c must have a higher netCritical,
-// and must not be young unless other is too. Unconfirmed removals do not count, and neither do severities below CRITICAL.
+// or avoid harm, and must not be young unless other is too. Unconfirmed removals do not count.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case isUnproven(c) != isUnproven(other):
@@ -145,7 +153,7 @@ func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	case isYoung(c) && !isYoung(other):
 		return false
 	default:
-		return removesMoreUrgent(c, other)
+		return removesMoreUrgent(c, other) || AvoidsHarm(c, other)
 	}
 }
 
@@ -182,19 +190,28 @@ func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
 // benefit returns a key that is highest for the best candidate. An earlier element outweighs all later ones, so the candidates that can
 // get no pull request rank lowest.
 func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
-	removed := confirmedRemovals(c)
-	return []int32{
+	standing := []int32{
 		penalty(status.PullRequest.Declines(c)),
 		penalty(lacksDraft(status.PullRequest, c)),
 		penalty(isUnproven(c)),
-		removed.Exploited,
+		confirmedRemovals(c).Exploited,
 		penalty(ranksAsTradeOff(c)),
 		penalty(isYoung(c)),
+	}
+	doubts := []int32{penalty(IsHarmful(c)), penalty(c.Unconfirmed != nil)}
+	return slices.Concat(standing, netGain(c), doubts)
+}
+
+// netGain returns the numbers of CRITICAL, HIGH, MEDIUM and all vulnerabilities that c removes, less those that it adds.
+func netGain(c *candorv1alpha1.Candidate) []int32 {
+	removed := confirmedRemovals(c)
+	added := ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{})
+
+	return []int32{
 		netCritical(c),
-		removed.BySeverity.High - c.Added.BySeverity.High,
-		removed.BySeverity.Medium - c.Added.BySeverity.Medium,
-		removed.Total - c.Added.Total,
-		penalty(c.Unconfirmed != nil),
+		removed.BySeverity.High - added.BySeverity.High,
+		removed.BySeverity.Medium - added.BySeverity.Medium,
+		removed.Total - added.Total,
 	}
 }
 

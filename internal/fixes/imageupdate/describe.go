@@ -30,7 +30,7 @@ const earlyNote = "The image is new, and has not reached the minimum age. " +
 func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
 	text := DescribeChange(u, c)
 	if c.Chart != nil {
-		text += describeNotCompared(c)
+		text += explainHarm(c) + describeNotCompared(c)
 	}
 	if IsProposedEarly(c) {
 		text += " " + earlyNote
@@ -211,7 +211,7 @@ func describeGain(c *candorv1alpha1.Candidate) string {
 	if c.Chart == nil {
 		return findings.Clean(c.Tag+" "+DescribeEffect(c)+"."+explainUnconfirmed(c), maxMessage)
 	}
-	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c)+explainUnconfirmed(c)+describeNotCompared(c), maxMessage)
+	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c)+explainHarm(c)+explainUnconfirmed(c)+describeNotCompared(c), maxMessage)
 }
 
 func describeNoGain(c *candorv1alpha1.Candidate) string {

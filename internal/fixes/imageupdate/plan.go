@@ -209,9 +209,9 @@ func followsAll(c *candorv1alpha1.Candidate, earlier []candorv1alpha1.Candidate)
 	return !slices.ContainsFunc(earlier, func(other candorv1alpha1.Candidate) bool { return !IsSmallerStep(&other, c) })
 }
 
-// isPreferred reports whether c is a gain without unconfirmed removals, and reaches the minimum age no later than a spare candidate.
+// isPreferred reports whether c is a gain without unconfirmed removals, and is neither younger nor more harmful than a spare candidate.
 func isPreferred(c, spare candorv1alpha1.Candidate) bool {
-	return c.Verdict.IsGain() && c.Unconfirmed == nil && !isYounger(c, spare)
+	return c.Verdict.IsGain() && c.Unconfirmed == nil && !isYounger(c, spare) && !isMoreHarmful(&c, &spare)
 }
 
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. An exploit that remains in c is
@@ -219,7 +219,8 @@ func isPreferred(c, spare candorv1alpha1.Candidate) bool {
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
 	isBetter := c.Verdict == candorv1alpha1.VerdictBetter
 	leavesNothing := isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0
-	return leavesNothing && !isYounger(c, other) && replacedBy(c).IsSuperset(replacedBy(other))
+	hasDrawback := isYounger(c, other) || isMoreHarmful(&c, &other)
+	return leavesNothing && !hasDrawback && replacedBy(c).IsSuperset(replacedBy(other))
 }
 
 // makesFutile reports whether c's scan has failed on a running image that other must be compared with too.

@@ -39,7 +39,7 @@ func TypeOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) UpdateTy
 	case c.Tag == u.Spec.Image.Tag:
 		return UpdateDigest
 	}
-	for _, change := range Changes(u.Spec.Image, *c) {
+	for _, change := range Changes(RunningImage(u), *c) {
 		types = append(types, typeOfChange(change))
 	}
 
@@ -96,7 +96,7 @@ func distanceOf(u *candorv1alpha1.ImageUpdate, version string) UpdateType {
 	if name, running := RunningChart(u); name != "" {
 		return compareSeries(seriesOfChart(running), seriesOfChart(version))
 	}
-	if newer := listNewer(u.Spec.Image, []string{version}); len(newer) > 0 {
+	if newer := listNewer(RunningImage(u), []string{version}); len(newer) > 0 {
 		return newer[0].kind
 	}
 	return UpdatePatch

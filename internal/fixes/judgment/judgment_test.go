@@ -123,6 +123,7 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 			{rejected, stored, pinned},
 		},
 		"OtherDigest": {{pinned, seen(15)}},
+		"Downgrade":   {{runsDigestOf("1.3.0")}, {runsDigestOf("1.3.0"), fromCandor}, {runsDigestOf("1.3.0"), unscanned, seen(0)}},
 		"ScanPending": {
 			{unscanned, seen(59), withCRDs},
 			{unread, seen(0)},
@@ -137,6 +138,10 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"Declined":    {{declined, tradeOff}, {declined, obsolete}},
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},
+		"DataLoss":    {{harms("Deleted")}, {harms("Unmounted"), fromCandor}, {harms("Deleted"), unconfirmed}, {harms("Deleted"), failed}},
+
+		"ImmutableField": {{harms("Refused")}},
+		"UnknownVersion": {{newDigestOf("latest")}},
 		"UnconfirmedRemovals": {
 			{unconfirmed, major},
 			{unconfirmed, fromCandor},
@@ -144,6 +149,8 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		},
 		"None": {
 			{},
+			{runsDigestOf("1.1.0")},
+			{newDigestOf("17-alpine")},
 			{unscanned, seen(60)},
 			{rejected, stored, obsolete, movedOn, seen(0)},
 			{failed, seen(0)},

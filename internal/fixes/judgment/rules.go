@@ -90,6 +90,13 @@ var rules = []Rule{
 		Comment: "Do not merge this pull request: it pins a digest that {update} does not refer to.",
 	},
 	{
+		Objection: candorv1alpha1.ObjectionDowngrade, Effect: Forbid, Reason: string(candorv1alpha1.ObjectionDowngrade),
+		applies: func(r *Row) bool { return r.IsInFiles && imageupdate.IsDowngrade(r.Update, r.Other.Version) },
+		step:    describeDowngrade,
+		Fact:    "is a downgrade",
+		Comment: "Do not merge this pull request: {update} is a downgrade, because the running digest is that of a later version.",
+	},
+	{
 		Objection: candorv1alpha1.ObjectionOtherUpdate, Effect: Wait, Reason: string(candorv1alpha1.ObjectionOtherUpdate),
 		applies: func(*Row) bool { return false }, // Note stores it in the place of another namespace's objection
 		step:    describeOtherUpdate,
@@ -160,6 +167,20 @@ var rules = []Rule{
 		Comment: "Merge this pull request only if you accept the vulnerabilities that {update} adds.",
 	},
 	{
+		Objection: candorv1alpha1.ObjectionDataLoss, Effect: Review, Reason: string(candorv1alpha1.ObjectionDataLoss),
+		applies: func(r *Row) bool { return imageupdate.LosesData(r.Candidate) },
+		step:    describeHarm,
+		Fact:    "can lose data",
+		Comment: "Review this pull request before you merge it, because {update} can lose data.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionImmutableField, Effect: Review, Reason: string(candorv1alpha1.ObjectionImmutableField),
+		applies: func(r *Row) bool { return imageupdate.IsHarmful(r.Candidate) },
+		step:    describeHarm,
+		Fact:    "changes an immutable field",
+		Comment: "Review this pull request before you merge it, because {update} changes an immutable field.",
+	},
+	{
 		Objection: candorv1alpha1.ObjectionUnconfirmedRemovals, Effect: Review, Reason: string(candorv1alpha1.ObjectionUnconfirmedRemovals),
 		applies: scanFound(candorv1alpha1.ObjectionUnconfirmedRemovals),
 		step:    phrase("Review", ", and check in the publisher's release notes that it has the fixes"),
@@ -172,6 +193,13 @@ var rules = []Rule{
 		step:    describeMajorUpdate,
 		Fact:    "is a major update",
 		Comment: "Read the release notes of {update} before you merge this pull request.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionUnknownVersion, Effect: Review, Reason: string(candorv1alpha1.ObjectionUnknownVersion),
+		applies: func(r *Row) bool { return imageupdate.CanBeAnyVersion(r.Update, r.Candidate) },
+		step:    phrase("Check the version in", " before you merge it, because its tag can move to any version, even an older one"),
+		Fact:    "can be any version",
+		Comment: "Check which version {update} is before you merge this pull request, because that tag can move to any version, even an older one.",
 	},
 	{
 		Effect: Review, Reason: ReasonOtherChanges,

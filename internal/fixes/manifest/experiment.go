@@ -197,9 +197,8 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 			return Result{}, refuse(NotEditable, "%s has the running version in its spec, which can override %s. Change the version to %s in that spec.",
 				describeLink(link), enumerate(places), after.Version())
 		}
-		if o := findImmutable(r, edited[i]); o != "" {
-			return Result{}, refuse(NotEditable, "An edit of %s would also change %s in a field that the API server refuses to change. "+
-				"Make that resource a hook or force its replacement, or delete it when you change the version to %s.", enumerate(places), o, after.Version())
+		if err := checkImmutable(r, edited[i], places, after.Version()); err != nil {
+			return Result{}, err
 		}
 	}
 	for i, p := range places {

@@ -24,18 +24,20 @@ func findOutranking(before, after root) string {
 	return ""
 }
 
-// findImmutable describes a resource that the API server would refuse to update, or returns "".
-func findImmutable(before, after root) string {
-	hashes := map[[3]string]string{}
-	for _, o := range slices.Concat(before.Parents, before.Objects) {
-		hashes[[3]string{o.Kind, o.Namespace, o.Name}] = o.Immutable
+// checkImmutable refuses an edit that the API server would refuse.
+func checkImmutable(before, after root, places []Place, version string) error {
+	refusals := render.ListRefusals(slices.Concat(before.Parents, before.Objects), slices.Concat(after.Parents, after.Objects))
+	if len(refusals) == 0 {
+		return nil
 	}
-	for _, o := range slices.Concat(after.Parents, after.Objects) {
-		if old := hashes[[3]string{o.Kind, o.Namespace, o.Name}]; old != "" && o.Immutable != "" && old != o.Immutable {
-			return o.Kind + " " + o.Name
-		}
+
+	first := refusals[0]
+	remedy := "Make that resource a hook or force its replacement, or delete it when you change the version to %s."
+	if first.HoldsData() {
+		remedy = "Replacing that resource would lose its data, so keep the field's value when you change the version to %s."
 	}
-	return ""
+	return refuse(NotEditable, "An edit of %s would also change %s %s in a field that the API server refuses to change, %s. "+remedy,
+		enumerate(places), first.Kind, first.Name, first.Field, version)
 }
 
 // findSideEffects compares the renderings before and after the edit of an image. changed describes a difference that neither the image nor

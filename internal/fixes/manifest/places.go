@@ -243,6 +243,9 @@ func (s *scanner) add(p Place, offset int, word string, isInText bool) {
 func checkObstacles(places []Place, version string) error {
 	for _, p := range places {
 		switch {
+		case isGenerated(p.content): // the generator's next run would undo the merge
+			return refuse(NotEditable, "Candor does not edit %s, because its header says that it is generated. "+
+				"Change the version to %s in its source, and generate the file again. If you maintain the file by hand, remove that header.", p, version)
 		case sopsKey.Match(p.content):
 			p.Obstacle = "the file is encrypted with SOPS"
 		case strings.HasPrefix(path.Base(p.File), ".argocd-source") || bytes.Contains(p.content, []byte(updaterAnnotation)):

@@ -145,7 +145,7 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 
 	step := stepOf(linked, now)
 	step.body = step.body.withLinks(addresses)
-	step.notes = listNotes(linked, step)
+	step.notes = append(listHarms(linked, step), listNotes(linked, step)...)
 	step.later = describeLater(linked, step)
 	step.Others = listOthers(u, step.PullRequest)
 
@@ -203,6 +203,8 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case opensNoPullRequests && judgment.RuleFor(u, offer).IsTradeOff():
 		return newStep(NeedsPerson, candorv1alpha1.ReasonTradeOff,
 			own("If you accept that the update adds "), quote(judgment.NameWorst(offer.Added)), own(", deploy it."))
+	case opensNoPullRequests && imageupdate.IsHarmful(offer):
+		return stepOfHarm(offer)
 	case opensNoPullRequests && offer.Unconfirmed != nil:
 		return newStep(NeedsPerson, string(candorv1alpha1.ObjectionUnconfirmedRemovals),
 			own("Check in the publisher's release notes that the new version has the fixes, and then deploy it."))

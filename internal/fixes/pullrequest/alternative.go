@@ -58,7 +58,7 @@ func (f Facts) hasSoundPullRequest() bool {
 func (f Facts) findSmallerStep(c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
 	for _, smaller := range listCandidates(f.Update) {
 		isUsable := smaller.Verdict == candorv1alpha1.VerdictBetter && !f.Record.Declines(smaller) && imageupdate.IsSmallerStep(smaller, c)
-		if !isUsable || smaller.Unconfirmed != nil {
+		if !isUsable || smaller.Unconfirmed != nil || imageupdate.IsHarmful(smaller) {
 			continue
 		}
 		if !imageupdate.Supersedes(c, smaller) && smaller.Removed.Total >= c.Removed.Total {

@@ -36,6 +36,9 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 	if c.Unconfirmed != nil {
 		values = append(values, c.Unconfirmed.Total)
 	}
+	if imageupdate.IsHarmful(c) {
+		values = append(values, c.Chart.Harms)
+	}
 	return Hash(values...)
 }
 
@@ -183,6 +186,8 @@ func describeAdvantage(better, worse *candorv1alpha1.Candidate) string {
 		return "has more confirmed fixes"
 	case imageupdate.IsTradeOff(worse) && !imageupdate.IsTradeOff(better):
 		return "adds fewer serious vulnerabilities"
+	case imageupdate.IsHarmful(worse) && !imageupdate.IsHarmful(better):
+		return "does less harm to the release's resources"
 	default:
 		return "removes more urgent vulnerabilities"
 	}

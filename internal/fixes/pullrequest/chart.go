@@ -32,6 +32,7 @@ func (d Description) writeChartChange(b *strings.Builder, chart *candorv1alpha1.
 		code(chart.Name), code(chart.CurrentVersion), code(chart.Version), code(chart.Repository))
 	writeRelease(b, d.Update)
 	d.writePlace(b)
+	writeHarms(b, d.Update.Status.Offer())
 	writeLargeSteps(b, d.Update)
 	b.WriteString("\nCandor rendered the release before and after this change. These images change:\n\n")
 	for _, change := range chart.Images {

@@ -66,6 +66,7 @@ func describeGroup(rows []*judgment.Row, omitVulnerabilities bool) string {
 		if c := r.Candidate; r.IsScanned {
 			d := Description{Update: r.Update, OmitVulnerabilities: omitVulnerabilities}
 			scan = joinSentences(d.describeEffect(c, "It"), describeEarlyUpdate(c), d.describeScan(c))
+			writeHarms(&notes, c)
 			d.writeNotCompared(&notes, c)
 		}
 		fmt.Fprintf(&b, "| %s | %s | %s |\n", cell(code(r.String())), objection, cell(scan))
@@ -93,6 +94,7 @@ func (e imageComment) describe() string {
 	var b strings.Builder
 	c := e.row.Candidate
 	fmt.Fprintln(&b, joinSentences(step, e.describeEffect(c, e.nameUpdate(c)), e.describeAlternative(), describeEarlyUpdate(c)))
+	writeHarms(&b, c)
 	e.writeSet(&b, "Added", c.Added, false)
 	e.writeNotCompared(&b, c)
 	return b.String() + "\n" + strings.TrimLeft(e.describeScan(c)+" ", " ")
@@ -119,7 +121,7 @@ func (e imageComment) describeStep() string {
 		return "Merge either this pull request or " + a.url + ", which sets the same version."
 	case a.needsPerson:
 		return joinSentences(own, fmt.Sprintf("Review the trade-off %s (%s) %s.", a.url, code(a.candidate.Version()), order))
-	case a.candidate.Unconfirmed != nil:
+	case a.candidate.Unconfirmed != nil, imageupdate.IsHarmful(a.candidate):
 		return joinSentences(own, fmt.Sprintf("Review %s (%s) %s.", a.url, code(a.candidate.Version()), order))
 	default:
 		return joinSentences(own, fmt.Sprintf("Merge %s (%s) %s.", a.url, code(a.candidate.Version()), order))

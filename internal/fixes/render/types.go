@@ -11,6 +11,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -97,6 +98,8 @@ type Entry struct {
 type Rendering struct {
 	// Objects are the resources that the last step of the Source yields. Parents are those of the earlier steps.
 	Objects, Parents []Object
+	// PackagedCRDs names the CRDs that Argo CD applies from the crds directories of charts. They are not among the Objects.
+	PackagedCRDs []string `json:",omitempty"`
 	// Files are the paths of the files that were read, after following symbolic links.
 	Files []string
 	// Charts are the charts that were downloaded.
@@ -147,8 +150,12 @@ type Object struct {
 	Controllers map[string]string `json:",omitempty"`
 	// Hash covers the whole resource, except for the request's versions and for checksums.
 	Hash string
-	// Immutable is a hash of the fields that the API server refuses to change. It is empty if there are none, or if the resource is recreated.
-	Immutable string
+	// Immutable maps the fields in ImmutableKinds to hashes of their values. It is nil for other kinds, and if the resource is recreated.
+	Immutable map[string]string
+	// Claims names the PersistentVolumeClaims that a workload mounts. For a StatefulSet, it has those of the first Pod.
+	Claims []string `json:",omitempty"`
+	// IsKept is true if the deployer would not delete the resource when a later rendering lacks it.
+	IsKept bool `json:",omitempty"`
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
 	HasVersion, IsEncrypted bool
 	// IsHook is true if the deployer runs the resource as a hook.
@@ -157,6 +164,34 @@ type Object struct {
 	Chart *Chart
 	// Deploys is set for a Flux Kustomization, a HelmRelease, an Application and an ApplicationSet.
 	Deploys *Target
+}
+
+// Key identifies a resource in the cluster.
+type Key struct{ Group, Kind, Namespace, Name string }
+
+// clusterScoped lists the kinds in ImmutableKinds and dataHolders whose metadata.namespace has no meaning.
+var clusterScoped = []string{
+	"ClusterRoleBinding", "CSIDriver", "CustomResourceDefinition", "IngressClass", "Namespace", "PersistentVolume", "PriorityClass", "RuntimeClass",
+	"StorageClass",
+}
+
+// dataHolders lists the kinds whose deletion loses data.
+var dataHolders = []Key{
+	{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition"}, {Kind: "Namespace"}, {Kind: "PersistentVolume"}, {Kind: "PersistentVolumeClaim"},
+}
+
+// Key returns the same value for a resource in all renderings.
+func (o Object) Key() Key {
+	key := Key{groupOf(o.APIVersion), o.Kind, o.Namespace, o.Name}
+	if slices.Contains(clusterScoped, o.Kind) {
+		key.Namespace = ""
+	}
+	return key
+}
+
+// HoldsData reports whether deleting the resource loses data.
+func (o Object) HoldsData() bool {
+	return slices.Contains(dataHolders, Key{Group: groupOf(o.APIVersion), Kind: o.Kind})
 }
 
 // Image is a reference to an image in a resource.

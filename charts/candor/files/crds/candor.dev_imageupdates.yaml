@@ -551,6 +551,43 @@ spec:
                             to Candor.
                           maxLength: 64
                           type: string
+                        harms:
+                          description: |-
+                            harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                            needs a review.
+                          items:
+                            description: Harm is a change to a resource that loses
+                              data, or that the API server refuses.
+                            properties:
+                              field:
+                                description: field is the path of the immutable field,
+                                  such as spec.selector. It is set if the type is
+                                  Refused.
+                                maxLength: 128
+                                type: string
+                              kind:
+                                description: kind is the kind of the resource.
+                                maxLength: 63
+                                minLength: 1
+                                type: string
+                              name:
+                                description: name is the name of the resource.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              type:
+                                description: type is Deleted, Unmounted or Refused.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                            required:
+                            - kind
+                            - name
+                            - type
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
                         images:
                           description: |-
                             images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -627,6 +664,13 @@ spec:
                             as an image in a ConfigMap.
                           maxLength: 512
                           type: string
+                        omittedHarms:
+                          description: omittedHarms is the number of further items
+                            that do not fit in harms.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
                         release:
                           description: |-
                             release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -1689,6 +1733,42 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
+                      harms:
+                        description: |-
+                          harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                          needs a review.
+                        items:
+                          description: Harm is a change to a resource that loses data,
+                            or that the API server refuses.
+                          properties:
+                            field:
+                              description: field is the path of the immutable field,
+                                such as spec.selector. It is set if the type is Refused.
+                              maxLength: 128
+                              type: string
+                            kind:
+                              description: kind is the kind of the resource.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: name is the name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            type:
+                              description: type is Deleted, Unmounted or Refused.
+                              maxLength: 32
+                              minLength: 1
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          - type
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -1762,6 +1842,13 @@ spec:
                           in a ConfigMap.
                         maxLength: 512
                         type: string
+                      omittedHarms:
+                        description: omittedHarms is the number of further items that
+                          do not fit in harms.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
                       release:
                         description: |-
                           release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -2526,9 +2613,9 @@ spec:
                           type: string
                         objection:
                           description: |-
-                            objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and
-                            failed checks are in status.pullRequest.caveat.
+                            objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, Downgrade, OtherUpdate,
+                            ScanPending, NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, DataLoss, ImmutableField,
+                            UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts and failed checks are in status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2926,6 +3013,12 @@ spec:
                     description: revisionHash lets Candor detect that a chart's release
                       has been deployed again. The format is internal to Candor.
                     maxLength: 64
+                    type: string
+                  runningTag:
+                    description: |-
+                      runningTag is the release that the running digest is. It differs from spec.image.tag if a newer tag has that digest. Candidates
+                      then follow this tag.
+                    maxLength: 128
                     type: string
                   variantTag:
                     description: |-
@@ -3393,6 +3486,42 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
+                      harms:
+                        description: |-
+                          harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                          needs a review.
+                        items:
+                          description: Harm is a change to a resource that loses data,
+                            or that the API server refuses.
+                          properties:
+                            field:
+                              description: field is the path of the immutable field,
+                                such as spec.selector. It is set if the type is Refused.
+                              maxLength: 128
+                              type: string
+                            kind:
+                              description: kind is the kind of the resource.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: name is the name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            type:
+                              description: type is Deleted, Unmounted or Refused.
+                              maxLength: 32
+                              minLength: 1
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          - type
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -3466,6 +3595,13 @@ spec:
                           in a ConfigMap.
                         maxLength: 512
                         type: string
+                      omittedHarms:
+                        description: omittedHarms is the number of further items that
+                          do not fit in harms.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
                       release:
                         description: |-
                           release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is

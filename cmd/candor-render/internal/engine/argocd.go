@@ -92,6 +92,7 @@ func (j *job) renderApplication(r, live resource) ([]resource, error) {
 	}
 	setDefaultNamespace(all, spec.Destination.Namespace)
 	markForcedByArgo(all, spec.SyncPolicy.SyncOptions)
+	markKeptByArgo(all, spec)
 	j.recordIgnoredByArgo(a, all)
 	j.recordUnwatched(a.Application, j.readFiles[firstFile:])
 	j.recordAutomation(a, slices.Concat(j.rendered, all))

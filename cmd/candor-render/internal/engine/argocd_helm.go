@@ -76,7 +76,12 @@ func (j *job) renderArgoChart(a application, source deployer.ApplicationSource) 
 	if err := j.addParameters(r, a, source); err != nil {
 		return nil, err
 	}
-	return j.renderChart(r)
+
+	all, err := j.renderChart(r)
+	if !helm.SkipCrds {
+		j.result.PackagedCRDs = append(j.result.PackagedCRDs, listPackagedCRDs(r.chart)...)
+	}
+	return all, err
 }
 
 func (j *job) addParameters(r *release, a application, source deployer.ApplicationSource) error {

@@ -153,7 +153,9 @@ func (j *job) renderRoot() ([]resource, error) {
 	}
 	r.merge(j.Values)
 	j.ownChart(j.Path, j.ValuesFiles, len(j.Values) > 0)
-	return j.renderChart(r)
+	all, err := j.renderChart(r)
+	markKeptByHelm(all)
+	return all, err
 }
 
 // ask sends a request to the manager. The manager ends this process instead of replying with an error.

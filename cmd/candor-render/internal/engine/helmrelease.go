@@ -50,6 +50,7 @@ func (j *job) renderHelmRelease(manifest resource, namespace string) ([]resource
 			return nil, err
 		}
 	}
+	markKeptByHelm(all)
 	return all, nil
 }
 

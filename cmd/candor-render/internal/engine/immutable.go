@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // recreatedAnnotation marks a resource that its deployer recreates if it cannot be changed. Unlike a Go field, it passes through Kustomize.
@@ -31,15 +32,15 @@ var ignoredAnnotations = map[string][]string{
 }
 
 // hashImmutable returns the value of render.Object.Immutable.
-func hashImmutable(r resource) string {
-	spec := r.fields["spec"]
+func hashImmutable(r resource, holdsData bool) map[string]string {
 	switch {
-	case isFixedJob(r):
-		return hashOf(field(spec, "template"))
-	case r.group() == "apps" && !isRecreated(r):
-		return hashOf(field(spec, "selector"), field(spec, "volumeClaimTemplates"), field(spec, "serviceName"))
+	case holdsData && !r.isHook(): // a forced replacement would lose the data, so it is no way around a refusal
+		return render.HashImmutable(r.fields)
+	case isRecreated(r), r.kind() == "Job" && !isFixedJob(r):
+		return nil
+	default:
+		return render.HashImmutable(r.fields)
 	}
-	return ""
 }
 
 // isFixedJob reports whether a resource is a Job that still exists when the next change is applied.
@@ -63,11 +64,16 @@ func isRecreated(r resource) bool {
 // markForcedByArgo marks the resources whose sync options, together with those of their Application, make Argo CD recreate them.
 func markForcedByArgo(all []resource, applicationOptions []string) {
 	for _, r := range all {
-		own := strings.Split(strings.ReplaceAll(r.annotation("argocd.argoproj.io/sync-options"), " ", ""), ",")
-		if slices.Contains(own, "Force=true") || slices.Contains(applicationOptions, "Force=true") {
+		if r.hasSyncOption("Force=true") || slices.Contains(applicationOptions, "Force=true") {
 			r.annotate(recreatedAnnotation, "true")
 		}
 	}
+}
+
+// hasSyncOption reports whether a resource itself sets a sync option of Argo CD.
+func (r resource) hasSyncOption(option string) bool {
+	options := strings.ReplaceAll(r.annotation("argocd.argoproj.io/sync-options"), " ", "")
+	return slices.Contains(strings.Split(options, ","), option)
 }
 
 // removeIgnoredAnnotations removes the annotations that do not make a kind of deployer recreate its resources.

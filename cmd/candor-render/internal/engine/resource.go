@@ -27,6 +27,8 @@ type resource struct {
 	fields map[string]any
 	// chart is the downloaded chart that yielded the resource, if any.
 	chart *render.Chart
+	// isKept is the value of render.Object.IsKept.
+	isKept bool
 }
 
 func (r resource) kind() string      { return text(r.fields, "kind") }

@@ -64,7 +64,7 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 	for _, r := range all {
 		s.hash, s.object = sha256.New(), &render.Object{
 			APIVersion: text(r.fields, "apiVersion"), Kind: r.kind(), Namespace: r.namespace(), Name: r.name(),
-			IsEncrypted: r.fields["sops"] != nil, IsHook: r.isHook(), Chart: r.chart, Deploys: targetOf(r),
+			IsEncrypted: r.fields["sops"] != nil, IsHook: r.isHook(), IsKept: r.isKept, Chart: r.chart, Deploys: targetOf(r),
 		}
 		if r.kind() == "Secret" {
 			decodeData(fieldsOf(r.fields, "data"))
@@ -81,7 +81,8 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 		}
 		s.object.Operands, s.object.ImageHints = findOperands(r)
 		s.object.Arguments = findArguments(r)
-		s.object.Immutable = hashImmutable(r)
+		s.object.Immutable = hashImmutable(r, s.object.HoldsData())
+		s.object.Claims = listClaims(r)
 		s.object.Hash = fmt.Sprintf("%.16x", s.hash.Sum(nil))
 		objects = append(objects, *s.object)
 	}

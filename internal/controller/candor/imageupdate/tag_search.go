@@ -55,7 +55,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	err := r.registries.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
 		started := repository.Join(shared)
 		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
-			found, err = findNewerTags(ctx, repository, u, settings)
+			found, err = findUpgrades(ctx, repository, u, settings)
 		} else {
 			found, err = findRebuild(ctx, repository, u, started)
 		}
@@ -97,6 +97,10 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	}
 	lifecycle.SetCondition(u, now, condition)
 	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchTags, next)
+	if last != nil { // a failed search must not forget a downgrade
+		found.running = cmp.Or(found.running, last.RunningTag)
+	}
+	u.Status.RegistryCheck.RunningTag = found.running
 	u.Status.RegistryCheck.VariantTag = found.variant
 	u.Status.RegistryCheck.PartialList = found.isPartial
 	return nil
@@ -115,6 +119,8 @@ type search struct {
 	listed time.Time
 	// later is the result of LaterTags.
 	later []string
+	// running is the result of FindRunningTag.
+	running string
 	// variant is the result of NewerVariant.
 	variant string
 	// isPartial is true if the registry may not list all tags.

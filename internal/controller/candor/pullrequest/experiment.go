@@ -21,7 +21,7 @@ import (
 )
 
 // editVersion makes an upgraded manager repeat each experiment once. Raise it if a release allows or refuses other edits than before.
-const editVersion = 4
+const editVersion = 5
 
 // maxCachedEdits is the size of the cache of edits, and editOverhead that of an edit without its files, in bytes.
 const maxCachedEdits, editOverhead = 4 << 20, 4 << 10
