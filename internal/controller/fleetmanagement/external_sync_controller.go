@@ -550,6 +550,10 @@ func describeLoss(r extsync.Removal) string {
 }
 
 func describeRemoval(r extsync.Removal) string {
+	if loss := r.KeyLoss; loss != nil {
+		return fmt.Sprintf("%d of %s would lose the attribute %q (affected collectors include %q), but spec.maxShrinkPercent is %d",
+			loss.Losing, formatCount(loss.Collectors, "collector"), loss.Key, r.IDs, r.MaxPercent)
+	}
 	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed (affected collectors include %q), but spec.maxShrinkPercent is %d",
 		r.LosingAll, formatCount(r.Collectors, "collector"), r.Lost, formatCount(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
 }

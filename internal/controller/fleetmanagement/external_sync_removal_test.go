@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/test/support/golden"
 	"github.com/candor-dev/candor/test/support/match"
@@ -96,6 +97,19 @@ func TestBlankValuesAreRemovedOnlyWithApproval(t *testing.T) {
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(20))
 	e.Expect(o.Status.OwnedKeys[0].Attributes).To(HaveKeyWithValue("team", "x"))
 	e.Expect(e.approve(o).Status.OwnedKeys).To(BeEmpty())
+}
+
+func TestALostColumnIsNamed(t *testing.T) {
+	four := map[string]string{"team": "x", "cost": "7", "site": "fra", "env": "prod"}
+	records := &extsync.Records{Count: 1, Attributes: extsync.Attributes{"edge": {"team": "x", "cost": "7", "site": "fra"}}}
+	sync := newSync()
+	state := extsync.NewState(sync)
+	state.RecordFetch(sync, extsync.Schedule{}, time.Unix(1, 0), records, nil)
+
+	plan := extsync.NewPlan(sync, state, extsync.Attributes{"edge": four}, map[string]bool{"edge": true}, time.Unix(1, 0))
+	g := NewWithT(t)
+	g.Expect(plan.NeedsApproval).To(BeTrue())
+	g.Expect(describeRemoval(plan.Removal)).To(match.Substrings("1 of 1 collector", `"env"`))
 }
 
 func TestARemovalContinuesAfterARestart(t *testing.T) {

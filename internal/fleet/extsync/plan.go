@@ -22,7 +22,7 @@ const (
 	// defaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	defaultMaxShrinkPercent = 25
 	// minApprovalCollectors is the threshold for approval. A removal that affects fewer collectors does not require approval. The threshold
-	// does not apply if all attributes would be removed or if spec.maxShrinkPercent is 0.
+	// does not apply if all attributes would be removed, if every collector would lose the same key, or if spec.maxShrinkPercent is 0.
 	minApprovalCollectors = 5
 	// tokenLength is the length of an approval token, in characters.
 	tokenLength = 8
@@ -97,15 +97,47 @@ type Removal struct {
 	IDs []string
 	// Keys lists some of the attribute keys that would be removed.
 	Keys []string
-	// IsLarge is true if the removal exceeds MaxPercent by either of two measures:
+	// KeyLoss is set if the removal is large only because of one key.
+	KeyLoss *KeyLoss
+	// IsLarge is true if the removal exceeds MaxPercent by one of three measures:
 	//   - the share of collectors that would lose all of their attributes
 	//   - the share of attributes that would be removed
+	//   - the share of the collectors with a key that would lose that key
 	//
 	// Removals that affect only a few collectors are exempt. See minApprovalCollectors.
 	IsLarge    bool
 	MaxPercent int
 	// Token is the approval token for this exact removal. It is empty if nothing would be removed.
 	Token string
+}
+
+// KeyLoss describes the removal of one attribute key, as it follows from a column that a source has lost.
+type KeyLoss struct {
+	Key string
+	// Collectors is the number of collectors that have the key, and Losing is the number that would lose it.
+	Collectors, Losing int
+}
+
+// findLargeKeyLoss returns the first key in alphabetical order that too many collectors would lose, or nil.
+func findLargeKeyLoss(before, after Attributes, maxPercent int) *KeyLoss {
+	having := map[string]int{}
+	losing := map[string]int{}
+	for id, attributes := range before {
+		for key := range attributes {
+			having[key]++
+			if _, exists := after[id][key]; !exists {
+				losing[key]++
+			}
+		}
+	}
+
+	for _, key := range slices.Sorted(maps.Keys(losing)) {
+		isWidespread := losing[key] >= minApprovalCollectors || losing[key] == len(before)
+		if isWidespread && losing[key]*100 > maxPercent*having[key] {
+			return &KeyLoss{Key: key, Collectors: having[key], Losing: losing[key]}
+		}
+	}
+	return nil
 }
 
 // newRemoval compares the old and new attributes and describes the attributes that would be lost. The `blocked` argument is the time when
@@ -135,6 +167,10 @@ func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Rem
 	}
 	exceeds := r.LosingAll*100 > maxPercent*r.Collectors || r.Lost*100 > maxPercent*r.Attributes
 	r.IsLarge = exceeds && (maxPercent == 0 || r.Losing >= minApprovalCollectors || len(after) == 0)
+	if !r.IsLarge {
+		r.KeyLoss = findLargeKeyLoss(before, after, maxPercent)
+		r.IsLarge = r.KeyLoss != nil
+	}
 	slices.Sort(r.IDs)
 	r.IDs = r.IDs[:min(len(r.IDs), maxExamples)]
 	slices.SortFunc(lost, func(a, b attribute) int { return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.key, b.key)) })

@@ -5,6 +5,7 @@ package extsync
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"testing"
 
@@ -22,6 +23,12 @@ func repeatAttributes(n int, attributes attrs) Attributes {
 
 func TestLargeRemovalsAreDetected(t *testing.T) {
 	two, one, other := attrs{"team": "x", "cost": "7"}, attrs{"team": "x"}, attrs{"team": "y", "cost": "8"}
+	four := attrs{"team": "x", "cost": "7", "site": "fra", "env": "prod"}
+	withoutKey := func(collectors, lacking int) Attributes {
+		all := repeatAttributes(collectors, four)
+		maps.Copy(all, repeatAttributes(lacking, attrs{"team": "x", "cost": "7", "site": "fra"}))
+		return all
+	}
 	others := Attributes{}
 	for i := range 10 {
 		others[fmt.Sprint("d-", i)] = two
@@ -36,7 +43,15 @@ func TestLargeRemovalsAreDetected(t *testing.T) {
 		"25% of the collectors are removed":       {repeatAttributes(500, two), repeatAttributes(375, two), 25, false},
 		"more than 25% are removed":               {repeatAttributes(500, two), repeatAttributes(374, two), 25, true},
 		"half of the attributes are removed":      {repeatAttributes(500, two), repeatAttributes(500, one), 25, true},
-		"25% of the attributes are removed":       {repeatAttributes(500, attrs{"team": "", "cost": "", "a": "", "b": ""}), repeatAttributes(500, attrs{"team": "", "cost": "", "a": ""}), 25, false},
+		"one of four keys is removed":             {repeatAttributes(500, four), withoutKey(500, 500), 25, true},
+		"25% of the collectors lose that key":     {repeatAttributes(500, four), withoutKey(500, 125), 25, false},
+		"more than 25% lose it":                   {repeatAttributes(500, four), withoutKey(500, 126), 25, true},
+		"4 of 8 collectors lose it":               {repeatAttributes(8, four), withoutKey(8, 4), 25, false},
+		"5 of 8 collectors lose it":               {repeatAttributes(8, four), withoutKey(8, 5), 25, true},
+		"the only 3 collectors lose it":           {repeatAttributes(3, four), withoutKey(3, 3), 25, true},
+		"the 4 of 500 that have it lose it":       {withoutKey(500, 496), withoutKey(500, 500), 25, false},
+		"the 50 of 500 that have it lose it":      {withoutKey(500, 450), withoutKey(500, 500), 25, true},
+		"all lose it, with a maximum of 100%":     {repeatAttributes(500, four), withoutKey(500, 500), 100, false},
 		"values change":                           {repeatAttributes(500, two), repeatAttributes(500, other), 0, false},
 		"attributes are added":                    {repeatAttributes(500, one), repeatAttributes(600, two), 0, false},
 		"there were no attributes":                {Attributes{}, repeatAttributes(500, two), 0, false},
