@@ -28,6 +28,9 @@ const maxSummaryBytes = 256
 // of digits in the positions.
 const maxHashedBytes = 400
 
+// brokenHostDivisor lets 10% of the collectors have errors that are not attributed to a pipeline when its Finding is resolved.
+const brokenHostDivisor = 10
+
 // suspectNote precedes an error that one of several pipelines causes. It is part of the summary, and so of the fingerprint.
 const suspectNote = "This pipeline is one of several suspects, which changed at the same time. "
 
@@ -38,6 +41,7 @@ func Pipelines() findings.ReportType {
 		One: "configuration error", Many: "configuration errors", Class: findings.ClassConfigurationError,
 		Fields: []string{
 			"status.collectors.errors.message", "status.collectors.errors.suspects", "status.collectors.applied",
+			"status.collectors.applying", "status.collectors.unattributed", "status.collectors.unattributedErrors.collectors",
 			"status.conditions.type", "status.conditions.status", "status.conditions.reason",
 		},
 		Read: read,
@@ -85,8 +89,38 @@ func isPending(pipeline *unstructured.Unstructured) bool {
 	_, hasState, _ := unstructured.NestedFieldNoCopy(pipeline.Object, "status", "collectors", "applied")
 	return slices.ContainsFunc(conditions, func(item any) bool {
 		condition, _ := item.(map[string]any)
-		isSettled := condition["status"] == "True" || condition["reason"] == "NoMatch" ||
-			condition["reason"] == "StateNotReported" && hasState
-		return condition["type"] == "Applied" && !isSettled
+		switch {
+		case condition["type"] != "Applied", condition["status"] == "True", condition["reason"] == "NoMatch":
+			return false
+		case condition["reason"] == "StateNotReported":
+			return !hasState
+		case condition["reason"] == "ErrorsUnattributed":
+			return !runsBesideBrokenHosts(pipeline)
+		default:
+			return true
+		}
 	})
+}
+
+// runsBesideBrokenHosts reports whether all collectors run a Pipeline, except for one or a few whose errors have another or an unknown
+// cause. If more of them fail, the correction has probably replaced one error with another.
+func runsBesideBrokenHosts(pipeline *unstructured.Unstructured) bool {
+	field, _, _ := unstructured.NestedFieldNoCopy(pipeline.Object, "status", "collectors")
+	collectors, _ := field.(map[string]any)
+	applied, _ := collectors["applied"].(int64)
+	applying, _ := collectors["applying"].(int64)
+	unattributed, _ := collectors["unattributed"].(int64)
+
+	// A broken host that has stopped is counted only in its error.
+	var listed int64
+	errors, _ := collectors["unattributedErrors"].([]any)
+	for _, item := range errors {
+		object, _ := item.(map[string]any)
+		count, _ := object["collectors"].(int64)
+		listed += count
+	}
+
+	broken := max(unattributed, listed)
+	tolerated := max(1, (applied+broken)/brokenHostDivisor)
+	return applying == 0 && applied > broken && broken <= tolerated
 }

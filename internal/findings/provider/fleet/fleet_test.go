@@ -65,6 +65,14 @@ func TestTheOrderOfErrorsDoesNotMatter(t *testing.T) {
 func TestErrorsAreResolvedWhenTheCollectorsRunThePipeline(t *testing.T) {
 	partlyReported := withApplied("Unknown", "StateNotReported")
 	partlyReported["collectors"] = map[string]any{"matched": int64(3000), "applied": int64(1)}
+	besideErrors := func(applied, applying, unattributed, listed int64) map[string]any {
+		status := withApplied("Unknown", "ErrorsUnattributed")
+		status["collectors"] = map[string]any{
+			"applied": applied, "applying": applying, "unattributed": unattributed,
+			"unattributedErrors": []any{map[string]any{"message": "address already in use", "collectors": listed}},
+		}
+		return status
+	}
 	for name, test := range map[string]struct {
 		status   map[string]any
 		resolved bool
@@ -76,6 +84,14 @@ func TestErrorsAreResolvedWhenTheCollectorsRunThePipeline(t *testing.T) {
 		"no collector reports a state":                  {withApplied("Unknown", "StateNotReported"), false},
 		"still applying":                                {withApplied("False", "Applying"), false},
 		"unattributed":                                  {withApplied("Unknown", "ErrorsUnattributed"), false},
+		"one of 20 hosts is broken":                     {besideErrors(19, 0, 1, 1), true},
+		"one of 3":                                      {besideErrors(2, 0, 1, 1), true},
+		"one of 2":                                      {besideErrors(1, 0, 1, 1), false},
+		"2 of 20":                                       {besideErrors(18, 0, 2, 2), true},
+		"3 of 20":                                       {besideErrors(17, 0, 3, 3), false},
+		"the broken host has stopped":                   {besideErrors(19, 0, 0, 1), true},
+		"5 broken hosts have stopped":                   {besideErrors(15, 0, 0, 5), false},
+		"another host is still loading":                 {besideErrors(17, 1, 2, 2), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
