@@ -20,7 +20,8 @@ const (
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
 	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts. To manage a different pipeline,
-	// change both this annotation and spec.name. Candor then deletes the previous pipeline only if Candor had created it.
+	// change both this annotation and spec.name. Candor then deletes the previous pipeline only if Candor had created it. If a new
+	// Pipeline differs from the pipeline, Candor overwrites the pipeline only if spec.driftPolicy is Correct.
 	AnnotationPipelineID = "fleetmanagement.grafana.com/fleet-pipeline-id"
 	// AnnotationNameScope overrides --pipeline-name-scope for one Pipeline. Valid values are NameScopeNamespace and NameScopeNone.
 	AnnotationNameScope = "fleetmanagement.grafana.com/name-scope"

@@ -147,7 +147,8 @@ type PipelineSpec struct {
 
 	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
 	// change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
-	// --pipeline-drift-policy, which defaults to Correct.
+	// --pipeline-drift-policy, which defaults to Correct. That default does not revert a difference that is older than a migration or an
+	// adoption, but reports it as with Warn.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Drift policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Correct","urn:alm:descriptor:com.tectonic.ui:select:Warn","urn:alm:descriptor:com.tectonic.ui:select:Ignore"}
 	// +optional
 	DriftPolicy DriftPolicy `json:"driftPolicy,omitempty"`
@@ -267,7 +268,7 @@ type PipelineCollectors struct {
 	// and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
 	// a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
 	// another collector also removes the error. An error with several suspects waits for a stopped collector only until one of
-	// them changes. After a restart of Candor, a change to any of that collector's pipelines counts.
+	// them changes.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -275,16 +276,22 @@ type PipelineCollectors struct {
 
 	// unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
 	// remains after a failed poll. If its collector has stopped, the error remains until one of the collector's pipelines changes, or the
-	// collector is replaced or deleted. If a TenantPolicy hides the error, Candor waits only for the example collector.
+	// collector is replaced or deleted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
 	UnattributedErrors []PipelineError `json:"unattributedErrors,omitempty"`
+
+	// supersededTime is the latest heartbeat of the silent collectors whose errors have ended with a change. It keeps those errors from
+	// returning after a restart. This field is internal to Candor.
+	// +optional
+	SupersededTime *metav1.Time `json:"supersededTime,omitempty"`
 }
 
 // PipelineError is an error that collectors report for a pipeline.
 type PipelineError struct {
-	// message is the text of the error, as reported by the collectors.
+	// message is the text of the error, as reported by the collectors. If a pipeline of another namespace can be the cause, or if a
+	// TenantPolicy applies and another pipeline can be the cause, Candor hides the text.
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Message string `json:"message"`
@@ -304,6 +311,41 @@ type PipelineError struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suspects int32 `json:"suspects,omitempty"`
+
+	// foreign is true if a pipeline of another namespace can have caused the error. This field is internal to Candor.
+	// +optional
+	Foreign bool `json:"foreign,omitempty"`
+
+	// checksum is set if the text is hidden. It is one byte of the text's hash, which distinguishes errors but is too short to confirm a
+	// guess of the text. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2
+	Checksum string `json:"checksum,omitempty"`
+
+	// attribution names the pipelines that can have caused the error, so that Candor still has them after a restart. This field is
+	// internal to Candor.
+	// +optional
+	Attribution *ErrorAttribution `json:"attribution,omitempty"`
+}
+
+// ErrorAttribution records the pipelines to which Candor has attributed an error.
+type ErrorAttribution struct {
+	// pipelineIDs lists the IDs of the pipelines in Fleet Management.
+	// +required
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=512
+	PipelineIDs []string `json:"pipelineIDs,omitempty"`
+
+	// collectorID is the ID of a collector whose reports have led to the attribution.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	CollectorID string `json:"collectorID,omitempty"`
+
+	// startTime is the time of the first heartbeat with the error.
+	// +optional
+	StartTime metav1.Time `json:"startTime,omitzero"`
 }
 
 // PipelineStatus is the state of the pipeline in Fleet Management.
@@ -345,6 +387,11 @@ type PipelineStatus struct {
 	// adopted is true if Candor adopted a pipeline that already existed in Fleet Management.
 	// +optional
 	Adopted bool `json:"adopted,omitempty"`
+
+	// inherited is true from a migration or an adoption until the pipeline first matches the spec. In that time, Candor reverts a
+	// difference only if spec.driftPolicy is Correct. This field is internal to Candor.
+	// +optional
+	Inherited bool `json:"inherited,omitempty"`
 
 	// adoptionBlockedGeneration is set if the spec has not changed since Candor was upgraded from a version in which IfUnmanaged did not
 	// overwrite pipelines. While this field equals metadata.generation, Candor adopts only an identical pipeline. The exception is a

@@ -4,30 +4,33 @@
 package fleetmanagement
 
 import (
+	"context"
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/pipelines"
 	"github.com/candor-dev/candor/internal/fleet/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // updateApplied updates status.collectors and the Applied condition from the most recent list of collectors. Small changes in the counts
 // are ignored because some collectors are always restarting.
-func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasTenants bool) {
-	listed := rollout.ListTimes{Collectors: s.Collectors.Listed(), Pipelines: s.Inventory.Listed()}
-	if listed.Collectors.IsZero() || listed.Pipelines.IsZero() { // a paused Pipeline gets here before the pipelines are listed
+func (s *PipelineSyncer) updateApplied(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) {
+	listed, isListed := s.listTimes()
+	if !isListed { // a paused Pipeline gets here before the pipelines are listed
 		return
 	}
 
-	id := p.Status.ID
-	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
-		id = elsewhere.ID
-	}
 	stored := p.Status.Collectors
 	var counts *fleetmanagementv1alpha1.PipelineCollectors
-	if live, exists := s.Inventory.Get(id); exists {
+	if live, exists := s.Inventory.Get(countedID(p)); exists {
 		causes := s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All)
 		counts = rollout.Count(live, s.Collectors.All, listed.Collectors, causes, stored)
 	}
@@ -38,9 +41,7 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 	}
 
 	applied := rollout.Condition(counts)
-	if hasTenants {
-		rollout.HideForeignErrors(counts, &applied)
-	}
+	s.hideErrors(ctx, p, counts, &applied)
 
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied)
 	if last != nil && last.Reason == applied.Reason && last.ObservedGeneration == p.Generation && !rollout.Differ(stored, counts) {
@@ -58,6 +59,62 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, fleetmanagementv1alpha1.ReasonErrorsUnattributed,
 			"One or more collectors rejected their configuration, possibly because of another pipeline. See status.collectors.unattributedErrors.")
 	}
+}
+
+// listTimes returns the times of the last lists, and reports whether both exist.
+func (s *PipelineSyncer) listTimes() (rollout.ListTimes, bool) {
+	listed := rollout.ListTimes{Collectors: s.Collectors.Listed(), Pipelines: s.Inventory.Listed()}
+	return listed, !listed.Collectors.IsZero() && !listed.Pipelines.IsZero()
+}
+
+// countedID returns the ID of the pipeline whose collectors p's status counts.
+func countedID(p *fleetmanagementv1alpha1.Pipeline) string {
+	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
+		return elsewhere.ID
+	}
+	return p.Status.ID
+}
+
+// restoreTracker passes the statuses that an earlier process has stored to the tracker.
+func (s *PipelineSyncer) restoreTracker(ctx context.Context) {
+	var list fleetmanagementv1alpha1.PipelineList
+	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list Pipelines")
+	}
+	for i := range list.Items {
+		s.tracker.Restore(countedID(&list.Items[i]), list.Items[i].Status.Collectors)
+	}
+}
+
+// hideErrors removes the errors' text that p's readers must not see from the counts and the Applied condition. Both can be nil.
+func (s *PipelineSyncer) hideErrors(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, counts *fleetmanagementv1alpha1.PipelineCollectors,
+	applied *metav1.Condition,
+) {
+	if !rollout.HasErrors(counts) {
+		return
+	}
+
+	if listed, isListed := s.listTimes(); isListed {
+		causes := s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All)
+		isForeign := func(live fleetclient.Pipeline) bool { return s.isOfOtherNamespace(ctx, p, live) }
+		causes.MarkForeignErrors(counts, p.Status.Collectors, s.Collectors.Get, isForeign)
+	}
+	rollout.HideErrors(counts, applied, s.Tenancy.mayHaveTenants(ctx, p.Namespace))
+}
+
+// isOfOtherNamespace reports whether a Pipeline in another namespace than p's manages a live pipeline other than p's. Namespaces with the
+// same name count as the same in all clusters.
+func (s *PipelineSyncer) isOfOtherNamespace(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) bool {
+	if live.ID == countedID(p) {
+		return false
+	}
+	if owner, isOwned := pipelines.OwnerOf(live); isOwned {
+		return owner.Namespace != p.Namespace
+	}
+
+	// An inherited pipeline has no ownership metadata until its first update.
+	manager := s.findManager(ctx, p, live)
+	return manager != "" && !strings.HasPrefix(manager, p.Namespace+"/")
 }
 
 // forgetErrors removes the errors about the previous version of p's pipeline, which rollout.Count would otherwise keep.

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -91,6 +92,8 @@ type PipelineSyncer struct {
 	PipelineConfig
 	queue   queueRef
 	tracker rollout.Tracker
+	// restoring passes the stored errors to the tracker before the first reconciliation can change them.
+	restoring sync.Once
 	// recovered is used to notify the poller that it must enqueue all Pipelines.
 	recovered chan struct{}
 }
@@ -158,11 +161,10 @@ func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 
 // Sync implements lifecycle.Syncer. Until the spec is applied, status.collectors and the Applied condition describe the previous spec.
 func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
-	hasTenants := s.Tenancy.mayHaveTenants(ctx, p.Namespace)
-	if hasTenants {
-		// The stored errors can be older than the TenantPolicy, and they are not replaced while the sync fails.
-		rollout.HideForeignErrors(p.Status.Collectors, meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied))
-	}
+	s.restoring.Do(func() { s.restoreTracker(ctx) })
+
+	// The stored errors can be older than the reason to hide them, and they are not replaced while the sync fails.
+	s.hideErrors(ctx, p, p.Status.Collectors, meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied))
 
 	hash, updated := p.Status.SyncedHash, p.Status.UpdatedAt
 	result, err := s.syncPipeline(ctx, p)
@@ -171,7 +173,7 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 	}
 
 	if err == nil && cmp.Or(result.Status, metav1.ConditionTrue) == metav1.ConditionTrue {
-		s.updateApplied(p, hasTenants)
+		s.updateApplied(ctx, p)
 	}
 	return result, err
 }
@@ -185,6 +187,11 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err := checkFormerMirror(p); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
+	if wasMirror(p) {
+		pipelines.InheritMirrored(p, s.remoteName(p))
+	}
+	pipelines.InheritMigrated(p, s.remoteName(p))
+
 	if err := pipelines.CheckModeAnnotations(p); err != nil {
 		return lifecycle.SyncResult{}, &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: err}
 	}
@@ -281,8 +288,10 @@ func (s *PipelineSyncer) recordDecision(p *fleetmanagementv1alpha1.Pipeline, dec
 		result.Status, result.Silent = metav1.ConditionUnknown, true
 	case decision.Elsewhere != nil:
 		p.Status.SyncedHash = pipelines.Hash(s.desiredPipeline(p))
+		p.Status.Inherited = false
 	default:
 		p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desiredPipeline(p)), decision.Adopted
+		p.Status.Inherited = decision.IsInherited
 		recordPipeline(&p.Status, *decision.Live)
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}
 	}
@@ -333,16 +342,16 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			reread = id
 			continue
 		}
+		if claimsUnowned(input, decision) {
+			if err := s.Tenancy.checkAdoption(ctx, p.Namespace, *decision.Live); err != nil {
+				return decision, err
+			}
+		}
 		if decision.Action != pipelines.Create && decision.Action != pipelines.Update {
 			if decision.Live == nil || !input.Owns(*decision.Live) && pipelines.ShouldOrphan(input, *decision.Live) {
 				return decision, nil // no finalizer is needed, because deleting p requires no cleanup
 			}
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
-		}
-		if decision.Action == pipelines.Update && !input.Owns(*decision.Live) {
-			if err := s.Tenancy.checkAdoption(ctx, p.Namespace, *decision.Live); err != nil {
-				return decision, err
-			}
 		}
 		if err := s.validateContents(p, decision); err != nil {
 			return decision, err
@@ -387,11 +396,23 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 	}
 }
 
+// claimsUnowned reports whether a decision overwrites or inherits a pipeline that lacks the Pipeline's ownership metadata. Such a pipeline
+// can have other matchers than the spec.
+func claimsUnowned(input pipelines.Input, decision pipelines.Decision) bool {
+	if decision.Live == nil || input.Owns(*decision.Live) {
+		return false
+	}
+	return decision.Action == pipelines.Update || decision.IsInherited
+}
+
 // findOutdated returns the ID of a pipeline that must be read again before acting on a decision, or an empty string. Since the pipelines
 // were last listed, another cluster may have adopted the pipeline, or may have applied the same commit.
 func findOutdated(input pipelines.Input, decision pipelines.Decision) string {
 	switch {
 	case decision.Action == pipelines.Update && !input.Owns(*decision.Live):
+		return decision.Live.ID
+	case decision.IsFirstMatch && decision.Adopted:
+		// Otherwise, an edit from before the adoption would appear in the next list, and be reverted.
 		return decision.Live.ID
 	case decision.Elsewhere == nil:
 		return ""
@@ -517,6 +538,10 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 }
 
 func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
+	if p.Status.Inherited {
+		return "Candor manages pipeline " + p.Status.ID + ", and has not overwritten it with the spec."
+	}
+
 	message := "The spec was applied to pipeline " + p.Status.ID + "."
 	if warning := pipelines.Warning(pipelines.Desired(p, p.Status.SyncedName)); warning != "" {
 		message += " Warning: " + warning + "."

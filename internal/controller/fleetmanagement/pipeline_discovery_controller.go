@@ -30,7 +30,7 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;create;patch;delete
 
 // maxAdoptionListAge is the maximum age of the pipeline list used to create Pipelines in Adopt mode. Pipelines created from an older list
-// could revert recent changes in Fleet Management.
+// could lack recent changes in Fleet Management, and would report them as drift.
 const maxAdoptionListAge = 30 * time.Second
 
 var discoveredPipeline = discoveredKind{

@@ -33,6 +33,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 		lifecycle.RemoveCondition(p, condition)
 	}
 	p.Status.ManagedElsewhere = nil
+	p.Status.Inherited = false
 	if err := s.Inventory.Ensure(ctx); err != nil {
 		f := *fault.Of(err, "")
 		f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err // checkFormerMirror recognizes mirrors by this reason

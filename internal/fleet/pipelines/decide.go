@@ -5,6 +5,9 @@
 //
 // A pipeline is either created or updated by ID, because an upsert would overwrite any pipeline that has the same name. The pipeline's
 // metadata records the cluster, namespace and name of the Pipeline. IDs are valid only within a stack, so status.stack records the stack.
+//
+// A pipeline is inherited from a migration or an adoption until it first matches the spec. By default, Candor overwrites such a pipeline
+// only after the spec has changed.
 package pipelines
 
 import (
@@ -87,6 +90,9 @@ type Decision struct {
 	Adopted bool
 	// IsShared is true if Write adopts a pipeline that another tool can still overwrite or delete.
 	IsShared bool
+	// IsInherited is true if the pipeline is still inherited, and differs from the spec. IsFirstMatch is true if it was inherited, and
+	// matches the spec.
+	IsInherited, IsFirstMatch bool
 	// Elsewhere is the new value of status.managedElsewhere.
 	Elsewhere *fleetmanagementv1alpha1.ManagedElsewhere
 	// Duplicates lists the IDs of extra pipelines that Candor created for this Pipeline, such as those left over from an interrupted
@@ -133,7 +139,10 @@ func (in Input) decide() Decision {
 	}
 	switch {
 	case len(fields) == 0:
+		d.IsFirstMatch = in.isInherited(want, d.Live)
 		return d
+	case in.isInherited(want, d.Live):
+		return in.handleDrift(d, want, fields)
 	case in.clearsSource() && slices.Equal(fields, []string{fieldSource}):
 		return in.clearSource(d, want)
 	case in.isApplied(want):
@@ -241,6 +250,13 @@ func (in Input) driftPolicy() fleetmanagementv1alpha1.DriftPolicy {
 func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []string) Decision {
 	policy := in.driftPolicy()
 	d.Drifted = fields
+
+	// Only the spec can permit the loss of an edit that no operator would have reverted when it was made.
+	d.IsInherited = in.isInherited(want, d.Live) && in.Pipeline.Spec.DriftPolicy != fleetmanagementv1alpha1.DriftCorrect
+	if d.IsInherited && policy == fleetmanagementv1alpha1.DriftCorrect {
+		policy = fleetmanagementv1alpha1.DriftWarn
+	}
+
 	switch {
 	case d.Live == nil && in.DeletedBy != "":
 		d.Action, d.Reason, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted, in.CheckInterval
@@ -250,6 +266,10 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	case d.Live == nil:
 		d.Action, d.Reason = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted
 		d.Message = fmt.Sprintf("Another client deleted pipeline %q. Delete the Pipeline, or set spec.driftPolicy to Correct to recreate the pipeline.", want.Name)
+	case policy == fleetmanagementv1alpha1.DriftWarn && d.IsInherited:
+		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
+		d.Message = fmt.Sprintf("The pipeline has not matched the spec since Candor began to manage it (differences: %s). "+
+			"Copy the differences from Grafana to the spec, or set spec.driftPolicy to Correct to overwrite them.", strings.Join(fields, ", "))
 	case policy == fleetmanagementv1alpha1.DriftWarn:
 		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
 		d.Message = fmt.Sprintf("Another client changed %s. Set spec.driftPolicy to Correct to restore the pipeline.", strings.Join(fields, ", "))
@@ -349,14 +369,9 @@ func (in Input) isOwned(live fleetclient.Pipeline) bool {
 	return owned && !slices.Contains(in.RetiredClusters, owner.Cluster)
 }
 
-// isApplied reports whether the desired pipeline has already been applied. If so, any difference in the live pipeline is drift. A status
-// written by fleet-management-operator has no hash, so isApplied falls back to the observed generation.
+// isApplied reports whether the desired pipeline has already been applied. If so, any difference in the live pipeline is drift.
 func (in Input) isApplied(want fleetclient.Pipeline) bool {
-	status := in.Pipeline.Status
-	if status.SyncedHash == "" {
-		return status.ID != "" && status.ObservedGeneration == in.Pipeline.Generation
-	}
-	return status.SyncedHash == Hash(want)
+	return in.Pipeline.Status.SyncedHash == Hash(want)
 }
 
 // existedBefore reports whether the live pipeline predates in.Pipeline.

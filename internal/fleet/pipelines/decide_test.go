@@ -104,6 +104,7 @@ func withOutdatedSpec(id string) func(*Input) {
 func withLegacyStatus(id string, generation int64) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, ObservedGeneration: generation}
+		InheritMigrated(in.Pipeline, in.Name)
 	}
 }
 
@@ -178,7 +179,7 @@ func TestDecide(t *testing.T) {
 		"accepts another cluster's identical pipeline":        {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}), result{None, "ManagedElsewhere", "", false}},
 		"adopts a retired cluster's pipeline":                 {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}, func(in *Input) { in.RetiredClusters = []string{"c2"} }), result{Update, "Adopted", "7", false}},
 		"keeps an imported pipeline that is in sync":          {newInput(fakeLive{livePipeline("7", "metrics")}, withPipelineID("7")), inSync},
-		"updates an imported pipeline":                        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withPipelineID("7")), result{Update, "Updated", "7", true}},
+		"updates an imported pipeline":                        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withPipelineID("7"), withOutdatedSpec("7")), result{Update, "Updated", "7", true}},
 		"does not import another Pipeline's pipeline":         {newInput(fakeLive{livePipeline("7", "theirs")}, withPipelineID("7"), withManager("team-b/two")), result{Create, "Created", "", false}},
 		"does not reclaim a pipeline from another cluster":    {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(otherCluster), changeContents)}, withAppliedSpec("1")), result{Follow, "ManagedElsewhere", "", false}},
 		"does not rename to a managed pipeline's name":        {newInput(fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("7", "metrics", ownedBy(other))}, withOutdatedSpec("1"), withManager("team-b/two")), result{Wait, "NameInUse", "", false}},
@@ -374,7 +375,7 @@ func TestAnotherToolsPipelineIsAdoptedOnlyOnRequest(t *testing.T) {
 		"with an earlier version's IfUnmanaged": {newInput(fakeLive{terraform}, withAdoptionPolicy("IfUnmanaged"), storedByDefault), false},
 		"with IfUnmanaged":                      {newInput(fakeLive{terraform}, withAdoptionPolicy("IfUnmanaged")), true},
 		"with the same source":                  {newInput(fakeLive{terraform}, withSource("Terraform", "default")), true},
-		"selected by ID":                        {newInput(fakeLive{livePipeline("7", "old", fromSource("Terraform"))}, withPipelineID("7")), true},
+		"selected by ID":                        {newInput(fakeLive{livePipeline("7", "old", fromSource("Terraform"))}, withPipelineID("7"), withDriftPolicy("Correct")), true},
 	} {
 		g, d := NewWithT(t), Decide(test.in)
 		g.Expect(d.Message).To(ContainSubstring("Terraform"), name)

@@ -49,7 +49,7 @@ func TestAnEarlierVersionsDefaultOverwritesNoForeignPipeline(t *testing.T) {
 		"an identical pipeline":            {newInput(fakeLive{livePipeline("7", "metrics")}), Update},
 		"a different pipeline":             {newInput(different), Wait},
 		"a spec that has changed since":    {newInput(different, func(in *Input) { in.Pipeline.Generation++ }), Update},
-		"an import that was never applied": {newInput(different, withPipelineID("7")), Wait},
+		"an import that was never applied": {newInput(different, withPipelineID("7"), withDriftPolicy("Correct")), Wait},
 		"its own pipeline":                 {newInput(different, withOutdatedSpec("7")), Update},
 		"its ID with another owner":        {newInput(abandoned, withAppliedSpec("7")), Wait},
 		"a recreated pipeline":             {newInput(different, withAppliedSpec("1"), sameName), Update},

@@ -23,6 +23,8 @@ type Causes struct {
 	failingSince map[string]time.Time
 	// superseded has the stopped and silent collectors that would get another configuration than the one that they failed to confirm.
 	superseded map[string]bool
+	// pipelines has the pipelines at the time of this list of collectors, and previousPipelines those at the list before. Both lack contents.
+	pipelines, previousPipelines []*suspect
 }
 
 type cause struct {
@@ -30,11 +32,13 @@ type cause struct {
 	reported, message string
 	// since is the first heartbeat with the error, and listed is the time of the first list with it.
 	since, listed time.Time
-	// followsAnother is true if the error has replaced another error, with no success in between.
-	followsAnother bool
 	// suspectIDs is empty if the cause is unknown. It has several pipelines if they all changed just before the error, or before the error
-	// that it has replaced.
+	// that it has replaced. It is sorted.
 	suspectIDs []string
+	// isAssumed is true if suspectIDs was stored for another collector with the same error.
+	isAssumed bool
+	// wasSuperseded is true if the report at since was superseded before a restart.
+	wasSuperseded bool
 	// proposedID replaces suspectIDs once the pipelines have been listed since the error began. If proposedAt is set, the collector must
 	// also still report the error fleetclient.ReportDelay after that heartbeat.
 	proposedID string
@@ -42,6 +46,16 @@ type cause struct {
 }
 
 func (c cause) hasSuspect(s *suspect) bool { return slices.Contains(c.suspectIDs, s.ID) }
+
+func (s *suspect) selects(c *fleetclient.Collector) bool {
+	return isSelected(c, s.ConfigType, s.matchers)
+}
+
+// mayHaveReached reports whether the pipeline can be part of the configuration that c's last report is about.
+func (s *suspect) mayHaveReached(c *fleetclient.Collector) bool {
+	mayHaveBeenEnabled := s.Enabled || !c.State.Covers(s.UpdatedAt)
+	return mayHaveBeenEnabled && s.selects(c)
+}
 
 // suspectsOf returns the IDs of the pipelines to which c's error is attributed.
 func (causes Causes) suspectsOf(c *fleetclient.Collector) []string {
@@ -70,7 +84,11 @@ func (causes Causes) isStuck(c *fleetclient.Collector) bool {
 // isSuperseded reports whether the stopped or silent collector c may have been fixed: a suspect has changed too late for its last report,
 // or no longer selects it. If there is no suspect, a change to any of c's pipelines counts. pipelines includes the disabled ones.
 func isSuperseded(c *fleetclient.Collector, known cause, pipelines []*suspect) bool {
-	selecting := filter(pipelines, func(s *suspect) bool { return isSelected(c, s.ConfigType, s.matchers) })
+	if known.wasSuperseded && c.State.LastSeen.Equal(known.since) {
+		return true
+	}
+
+	selecting := filter(pipelines, func(s *suspect) bool { return s.selects(c) })
 	if len(known.suspectIDs) > 0 {
 		selecting = filter(selecting, known.hasSuspect)
 	}
@@ -94,6 +112,8 @@ type Tracker struct {
 	causes Causes
 	// appeared has the time of the last list without each pipeline. It is zero for the pipelines of the first list.
 	appeared map[string]time.Time
+	// stored has the counts from Restore until the first list.
+	stored []storedCounts
 }
 
 // ListTimes has the times at which Candor last listed the collectors and the pipelines.
@@ -108,22 +128,27 @@ func (t *Tracker) Causes(listed ListTimes, pipelines iter.Seq[fleetclient.Pipeli
 	}
 
 	var all []*suspect
+	byID := map[string]*suspect{}
 	for p := range pipelines {
 		if matchers, err := matcher.ParseAll(p.Matchers); err == nil {
-			all = append(all, &suspect{Pipeline: p, matchers: matchers})
+			byID[p.ID] = &suspect{Pipeline: p, matchers: matchers}
+			all = append(all, byID[p.ID])
 		}
 	}
-	enabled := filter(all, func(s *suspect) bool { return s.Enabled })
 	t.recordAppearances(all)
 
 	causes := Causes{byCollector: map[string]cause{}, failingSince: map[string]time.Time{}, superseded: map[string]bool{}}
 	for c := range collectors {
 		last, hadFailed := t.causes.byCollector[c.ID]
+		if len(t.stored) > 0 {
+			last, hadFailed = restoreCause(&c, t.stored, byID)
+		}
+
 		switch {
 		case hasRejected(&c):
-			received := filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) })
+			received := t.findReceived(&c, all)
 			if len(received) > 0 || hadFailed { // otherwise, the cause is a pipeline that another cluster has created since the last list
-				causes.byCollector[c.ID] = t.findCause(&c, received, listed)
+				causes.byCollector[c.ID] = t.findCause(&c, last, hadFailed, received, listed)
 			}
 		case hadFailed && c.State.Config != fleetclient.ConfigApplied:
 			causes.byCollector[c.ID] = last
@@ -139,9 +164,26 @@ func (t *Tracker) Causes(listed ListTimes, pipelines iter.Seq[fleetclient.Pipeli
 			causes.superseded[c.ID] = true
 		}
 	}
+
+	for _, s := range all {
+		s.Contents = "" // otherwise, the causes would keep the contents of earlier lists in memory
+	}
+	causes.pipelines = all
+	causes.previousPipelines = t.causes.pipelines
+
 	t.listed = listed.Collectors
 	t.causes = causes
+	t.stored = nil
 	return causes
+}
+
+// findReceived returns the pipelines that can have caused c's error.
+func (t *Tracker) findReceived(c *fleetclient.Collector, pipelines []*suspect) []*suspect {
+	if t.listed.IsZero() && c.MarkedInactiveAt.IsZero() {
+		// An error in the first list can be older than the disabling of its cause. The remaining pipeline must not take the blame.
+		return filter(pipelines, func(s *suspect) bool { return s.mayHaveReached(c) })
+	}
+	return filter(pipelines, func(s *suspect) bool { return s.Enabled && receives(c, s.ConfigType, s.matchers) })
 }
 
 func (t *Tracker) recordAppearances(pipelines []*suspect) {
@@ -155,11 +197,11 @@ func (t *Tracker) recordAppearances(pipelines []*suspect) {
 	t.appeared = appeared
 }
 
-// findCause attributes c's error to the pipelines that c receives.
-func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, listed ListTimes) cause {
+// findCause attributes c's error to the pipelines that c receives. If c has not run its configuration since an earlier error, hadFailed is
+// true, and last is the cause of that error.
+func (t *Tracker) findCause(c *fleetclient.Collector, last cause, hadFailed bool, received []*suspect, listed ListTimes) cause {
 	message := errortext.WithoutPositions(c.State.ConfigError)
 	suspects := narrowByMessage(received, message)
-	last, hadFailed := t.causes.byCollector[c.ID]
 	if hadFailed && last.message == message {
 		last.reported = c.State.ConfigError
 		if listed.Pipelines.Before(last.listed) { // the suspects may still lack the cause
@@ -168,9 +210,7 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 		return reconsider(last, suspects, c.State.LastSeen)
 	}
 
-	found := cause{
-		reported: c.State.ConfigError, message: message, since: c.State.LastSeen, listed: listed.Collectors, followsAnother: last.reported != "",
-	}
+	found := cause{reported: c.State.ConfigError, message: message, since: c.State.LastSeen, listed: listed.Collectors}
 	recent := t.listed.Add(-fleetclient.ReportDelay)
 	// A recent change is evidence only if the collector worked before it. Otherwise, a fix may have uncovered another pipeline's error.
 	hadWorked := !hadFailed && !t.listed.IsZero() && !c.CreatedAt.After(t.listed)
@@ -188,6 +228,9 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 		}
 	case hadWorked:
 		suspects = filter(suspects, func(s *suspect) bool { return s.UpdatedAt.After(recent) })
+	case last.isAssumed:
+		// This collector can have failed before the suspects changed, and now report its own error again.
+		suspects = nil
 	case len(last.suspectIDs) > 1 && slices.ContainsFunc(suspects, isUncorrected):
 		// An edit of one suspect can uncover the error of another. It can also be a second mistake, so the edited pipeline stays a suspect.
 		suspects = filter(suspects, last.hasSuspect)
@@ -198,6 +241,7 @@ func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect, liste
 	for _, s := range suspects {
 		found.suspectIDs = append(found.suspectIDs, s.ID)
 	}
+	slices.Sort(found.suspectIDs)
 	return found
 }
 

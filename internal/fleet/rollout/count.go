@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -37,7 +38,6 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		pipeline: pipeline, causes: causes, rejections: newRejections(last.Errors), otherRejections: newRejections(last.UnattributedErrors),
 		own: errorCounts{}, others: errorCounts{}, stuckErrors: errorCounts{},
 	}
-	t.rejections.recall(causes)
 
 	for c := range collectors {
 		if !isSelected(&c, pipeline.ConfigType, matchers) {
@@ -46,8 +46,8 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		changed := lastChange(&c, matchers, pipeline.UpdatedAt)
 		c.State.ConfigError = causes.errorSince(&c, changed)
 		state := stateOf(&c, changed, listed)
-		if causes.superseded[c.ID] {
-			t.addSuperseded(&c, state, changed)
+		if t.isSuperseded(&c) {
+			t.addSuperseded(&c, state)
 			continue
 		}
 		t.rejections.observe(&c, state, changed)
@@ -75,6 +75,8 @@ type tally struct {
 	// newest is the latest time at which a running collector was registered.
 	newest      time.Time
 	own, others errorCounts
+	// lastSuperseded is the latest heartbeat with an error that a change has ended.
+	lastSuperseded time.Time
 
 	// obscured counts the collectors that report a failed poll, and stuck counts those of them that never recover.
 	obscured, stuck int32
@@ -82,13 +84,21 @@ type tally struct {
 	stuckErrors     errorCounts
 }
 
+// isSuperseded reports whether a change has ended c's error. An error of this pipeline alone ends only when this pipeline changes, which
+// discards the stored errors.
+func (t *tally) isSuperseded(c *fleetclient.Collector) bool {
+	if !t.causes.superseded[c.ID] {
+		return false
+	}
+	stored := t.rejections.find(c)
+	return stored == nil || stored.Suspects > 0
+}
+
 // addSuperseded counts a stopped or silent collector whose configuration has changed since its last result. That change may have been the
-// fix, so c keeps only the errors that are attributed to this pipeline alone, which end when this pipeline changes.
-func (t *tally) addSuperseded(c *fleetclient.Collector, s state, changed time.Time) {
-	for _, r := range t.rejections {
-		if r.Suspects == 0 {
-			r.observe(c, inactive, changed)
-		}
+// fix, so c keeps no error.
+func (t *tally) addSuperseded(c *fleetclient.Collector, s state) {
+	if s == rejecting {
+		t.lastSuperseded = later(t.lastSuperseded, c.State.LastSeen)
 	}
 
 	if s != inactive && hasRejected(c) {
@@ -113,7 +123,7 @@ func (t *tally) add(c *fleetclient.Collector, s state) {
 		t.obscuredIDs = append(t.obscuredIDs, c.ID)
 		if t.causes.isStuck(c) {
 			t.stuck++
-			t.stuckErrors.add(c, 0)
+			t.stuckErrors.add(c, 0, fleetmanagementv1alpha1.ErrorAttribution{})
 		}
 	case silent:
 		t.silent++
@@ -137,18 +147,23 @@ func (t *tally) addRunning(c *fleetclient.Collector) {
 }
 
 func (t *tally) addRejecting(c *fleetclient.Collector) {
-	suspectIDs := t.causes.suspectsOf(c)
-	stored := t.rejections.find(c, t.causes)
+	attribution := t.causes.attributionOf(c)
+	suspects := int32(len(attribution.PipelineIDs))
+	stored := t.rejections.find(c)
 	switch {
-	case slices.Contains(suspectIDs, t.pipeline.ID):
+	case slices.Contains(attribution.PipelineIDs, t.pipeline.ID):
 		t.failed++
-		t.own.add(c, int32(len(suspectIDs)))
-	case stored != nil && len(suspectIDs) == 0: // after a restart, only the status has the attribution
+		t.own.add(c, suspects, attribution)
+	case stored != nil && suspects == 0:
+		// The reports of this collector show no cause, but the same error has been attributed to this pipeline.
+		if stored.Attribution != nil {
+			attribution = *stored.Attribution
+		}
 		t.failed++
-		t.own.add(c, stored.Suspects)
+		t.own.add(c, stored.Suspects, attribution)
 	default:
 		t.unattributed++
-		t.others.add(c, 0)
+		t.others.add(c, 0, attribution)
 	}
 }
 
@@ -166,7 +181,7 @@ func (t *tally) keepOwnErrors() {
 		}
 		expected += r.Collectors
 		if !isReported {
-			t.own[errortext.WithoutPositions(r.Message)] = r.withAwaitedExample()
+			t.own[errortext.WithoutPositions(r.Message)+r.Checksum] = r.withAwaitedExample()
 		}
 	}
 	t.failed += t.takeObscured(expected - t.failed)
@@ -188,7 +203,7 @@ func (t *tally) keepObscuredErrors(stored fleetmanagementv1alpha1.PipelineCollec
 		return
 	}
 	for _, e := range stored.UnattributedErrors {
-		t.others[errortext.WithoutPositions(e.Message)] = e
+		t.others[errortext.WithoutPositions(e.Message)+e.Checksum] = e
 	}
 }
 
@@ -230,6 +245,9 @@ func (t *tally) result() *fleetmanagementv1alpha1.PipelineCollectors {
 		Matched: t.matched, Silent: t.silent, Lost: max(t.stopped-t.started, 0),
 		Errors: t.own.mostFrequent(), UnattributedErrors: t.others.mostFrequent(),
 	}
+	if !t.lastSuperseded.IsZero() {
+		counts.SupersededTime = new(metav1.NewTime(t.lastSuperseded.Truncate(time.Second)))
+	}
 	if applying := t.applying + t.obscured; t.applied+applying+t.failed+t.unattributed > 0 {
 		counts.Applied = new(t.applied)
 		counts.Applying = &applying
@@ -244,7 +262,7 @@ func (t *tally) result() *fleetmanagementv1alpha1.PipelineCollectors {
 type errorCounts map[string]fleetmanagementv1alpha1.PipelineError
 
 // add counts c's error, which the given number of pipelines might cause. If one collector has only one suspect, the error has too.
-func (e errorCounts) add(c *fleetclient.Collector, suspects int32) {
+func (e errorCounts) add(c *fleetclient.Collector, suspects int32, attribution fleetmanagementv1alpha1.ErrorAttribution) {
 	if suspects == 1 {
 		suspects = 0
 	}
@@ -257,6 +275,9 @@ func (e errorCounts) add(c *fleetclient.Collector, suspects int32) {
 	}
 	if group.Collectors == 0 || suspects < group.Suspects {
 		group.Suspects = suspects
+	}
+	if isBetter(&attribution, group.Attribution) {
+		group.Attribution = attribution.DeepCopy()
 	}
 	group.Collectors++
 	e[key] = group

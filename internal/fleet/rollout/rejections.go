@@ -5,19 +5,15 @@ package rollout
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
-	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 // rejection is an error in a Pipeline's status, together with the collectors that have reported it and have no new result.
 type rejection struct {
 	fleetmanagementv1alpha1.PipelineError
-	// recalled is the text of an error that the status hides from a tenant. It is empty if the text is not hidden, or is unknown.
-	recalled string
 	// isExampleAwaited is true if the example collector is active but has no new result.
 	isExampleAwaited bool
 	// stopped counts the collectors that stopped with the error.
@@ -37,16 +33,6 @@ func newRejections(stored []fleetmanagementv1alpha1.PipelineError) rejections {
 	return all
 }
 
-// recall takes the text of each hidden error from its example collector, unless that collector has moved on to another error.
-func (all rejections) recall(causes Causes) {
-	for _, r := range all {
-		example := causes.byCollector[r.ExampleCollectorID]
-		if strings.HasPrefix(r.Message, hiddenError) && !example.followsAnother {
-			r.recalled = example.reported
-		}
-	}
-}
-
 func (all rejections) observe(c *fleetclient.Collector, s state, changed time.Time) {
 	for _, r := range all {
 		r.observe(c, s, changed)
@@ -63,7 +49,7 @@ func (r *rejection) observe(c *fleetclient.Collector, s state, changed time.Time
 	switch {
 	case s != inactive:
 		r.isExampleAwaited = r.isExampleAwaited || isExample
-	case isExample, c.State.LastSeen.After(changed) && r.hasMessage(c.State.ConfigError):
+	case isExample, c.State.LastSeen.After(changed) && hasMessage(r.PipelineError, c.State.ConfigError):
 		r.addStopped(c)
 	}
 }
@@ -102,12 +88,9 @@ func (r *rejection) withAwaitedExample() fleetmanagementv1alpha1.PipelineError {
 }
 
 // find returns the rejection that has c's error, or nil.
-func (all rejections) find(c *fleetclient.Collector, causes Causes) *rejection {
-	known := causes.byCollector[c.ID]
+func (all rejections) find(c *fleetclient.Collector) *rejection {
 	for _, r := range all {
-		// A collector that was failing before must not become the example of a hidden error, because recall would not trust it.
-		isRecalled := r.recalled != "" && !known.followsAnother && errortext.WithoutPositions(r.recalled) == known.message
-		if isRecalled || r.hasMessage(c.State.ConfigError) {
+		if isAbout(r.PipelineError, c) {
 			return r
 		}
 	}
@@ -117,9 +100,5 @@ func (all rejections) find(c *fleetclient.Collector, causes Causes) *rejection {
 // isContinuedBy reports whether a current error takes the place of r.
 func (r *rejection) isContinuedBy(e fleetmanagementv1alpha1.PipelineError) bool {
 	areBothShared := r.Suspects > 0 && e.Suspects > 0
-	return areBothShared || r.hasMessage(e.Message)
-}
-
-func (r *rejection) hasMessage(message string) bool {
-	return errortext.WithoutPositions(r.Message) == errortext.WithoutPositions(message)
+	return areBothShared || hasMessage(r.PipelineError, e.Message)
 }

@@ -140,13 +140,13 @@ func TestATenantDoesNotReadAnErrorWithSeveralSuspects(t *testing.T) {
 	condition := Condition(counts)
 	g.Expect(condition.Message).To(golden.Message(t, "visible"))
 
-	HideForeignErrors(counts, &condition)
+	HideErrors(counts, &condition, true)
 	g.Expect(fmt.Sprint(counts, condition)).NotTo(ContainSubstring("hunter2"))
 	g.Expect(condition.Message).To(golden.Message(t, "hidden"))
 
-	restarted := countAt(new(Tracker), 3*time.Minute, counts, rejecting)
-	HideForeignErrors(restarted, nil)
-	g.Expect(restarted).To(Equal(counts))
+	afterRestart := countAt(restarted("1", counts), 3*time.Minute, counts, rejecting)
+	HideErrors(afterRestart, nil, true)
+	g.Expect(afterRestart).To(Equal(counts))
 }
 
 func TestASuspectIsClearedOnceTheOtherSuspectIsCorrected(t *testing.T) {
@@ -181,7 +181,7 @@ func TestASuspectIsClearedOnceTheOtherSuspectIsCorrected(t *testing.T) {
 					causes := tracker.Causes(listedAt(listed), slices.Values(pipelines), slices.Values(all))
 					stored = Count(pipelines[0], slices.Values(all), listed, causes, stored)
 					if mode.isHidden {
-						HideForeignErrors(stored, nil)
+						HideErrors(stored, nil, true)
 					}
 				}
 
@@ -189,7 +189,7 @@ func TestASuspectIsClearedOnceTheOtherSuspectIsCorrected(t *testing.T) {
 				list(0, host.before, "APPLIED", "")
 				list(3*time.Minute, host.during, "FAILED", vagueError)
 				if mode.restarts {
-					tracker = new(Tracker)
+					tracker = restarted("innocent", stored)
 				}
 				list(5*time.Minute, host.during, "FAILED", vagueError)
 				g.Expect(stored.Errors).To(ConsistOf(HaveField("Suspects", int32(2))))

@@ -4,10 +4,12 @@
 // Package rollout counts the collectors that run a pipeline and gathers errors from collectors that reject the pipeline.
 //
 // A collector reports one state for all of its pipelines, without a timestamp. If an error counted against all of them, one invalid
-// pipeline would make the others appear to fail. The state can also be older than a change, a failed poll replaces the error, and a
-// restart of Candor loses the attribution. A report therefore counts only some time after a change, and an error stays in the Pipeline's
-// status until a report disproves it. A collector that has stopped or fallen silent sends no such report, so its error ends with a change
-// that can have fixed it.
+// pipeline would make the others appear to fail. The state can also be older than a change, and a failed poll replaces the error. A report
+// therefore counts only some time after a change, and an error stays in the Pipeline's status until a report disproves it. A collector
+// that has stopped or fallen silent sends no such report, so its error ends with a change that can have fixed it. It is then superseded.
+//
+// The suspects of an error are the pipelines to which it is attributed. They follow from what changed just before the error, so the status
+// stores them for the time after a restart of Candor.
 package rollout
 
 import (
@@ -166,34 +168,10 @@ func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string 
 
 // quoteMostFrequent returns a sentence to append to a message.
 func quoteMostFrequent(errors []fleetmanagementv1alpha1.PipelineError) string {
+	if isHidden(errors[0]) {
+		return " " + errors[0].Message
+	}
 	return " The most frequent error is: " + errors[0].Message
-}
-
-// hiddenError and the name of a field replace the text of an error that a tenant must not read.
-const hiddenError = "A TenantPolicy hides the error, but an administrator can read it in Fleet Management, on the collectors named in "
-
-// HideForeignErrors removes the text of the errors that another pipeline might cause from the counts and from the Applied condition,
-// either of which can be nil. These errors can quote that pipeline, including its secrets.
-func HideForeignErrors(c *fleetmanagementv1alpha1.PipelineCollectors, applied *metav1.Condition) {
-	if c == nil {
-		return
-	}
-	for i := range c.UnattributedErrors {
-		c.UnattributedErrors[i].Message = hiddenError + "status.collectors.unattributedErrors."
-	}
-	for i, e := range c.Errors {
-		if e.Suspects > 0 {
-			c.Errors[i].Message = hiddenError + "status.collectors.errors."
-		}
-	}
-
-	switch {
-	case applied == nil:
-	case applied.Reason == fleetmanagementv1alpha1.ReasonErrorsUnattributed && len(c.UnattributedErrors) > 0:
-		applied.Message = describeUnattributed(c) + " " + c.UnattributedErrors[0].Message
-	case applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed && len(c.Errors) > 0 && c.Errors[0].Suspects > 0:
-		applied.Message = describeFailed(c) + " " + c.Errors[0].Message
-	}
 }
 
 // HasErrors reports whether collectors reject a configuration that contains the pipeline, whichever pipeline is the cause. c can be nil.
@@ -202,7 +180,7 @@ func HasErrors(c *fleetmanagementv1alpha1.PipelineCollectors) bool {
 }
 
 // Differ reports whether `before` and `after` differ enough to justify a status update. It returns true if a count has changed by more than
-// 1% of the matched collectors, if there is a new error message, or if the errors have disappeared.
+// 1% of the matched collectors, if there is a new error, if the errors have disappeared, or if another collector is superseded.
 func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	if before == nil || after == nil {
 		return before != after
@@ -224,17 +202,22 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 			return true
 		}
 	}
-	return haveOtherMessages(before.Errors, after.Errors) || haveOtherMessages(before.UnattributedErrors, after.UnattributedErrors)
+	if supersededTime(after).After(supersededTime(before)) {
+		return true
+	}
+	return haveOtherErrors(before.Errors, after.Errors) || haveOtherErrors(before.UnattributedErrors, after.UnattributedErrors)
 }
 
-// haveOtherMessages reports whether `after` contains a new message or number of suspects, or whether all errors have disappeared.
-func haveOtherMessages(before, after []fleetmanagementv1alpha1.PipelineError) bool {
+// haveOtherErrors reports whether `after` contains a new error or attribution, or whether all errors have disappeared.
+func haveOtherErrors(before, after []fleetmanagementv1alpha1.PipelineError) bool {
 	if len(after) == 0 {
 		return len(before) > 0
 	}
 	return slices.ContainsFunc(after, func(e fleetmanagementv1alpha1.PipelineError) bool {
 		return !slices.ContainsFunc(before, func(known fleetmanagementv1alpha1.PipelineError) bool {
-			return known.Message == e.Message && known.Suspects == e.Suspects
+			isSameText := known.Message == e.Message && known.Checksum == e.Checksum
+			isSameCause := known.Suspects == e.Suspects && known.Foreign == e.Foreign && slices.Equal(suspectIDs(known), suspectIDs(e))
+			return isSameText && isSameCause
 		})
 	})
 }

@@ -61,6 +61,9 @@ func TestCollectorsAreCountedByState(t *testing.T) {
 	want := newCounts(1, 2, 2, 1)
 	want.Matched++
 	want.Errors = []fleetmanagementv1alpha1.PipelineError{{Message: unknownComponent, Collectors: 2, ExampleCollectorID: "d"}}
+	want.Errors[0].Attribution = &fleetmanagementv1alpha1.ErrorAttribution{
+		PipelineIDs: []string{"1"}, CollectorID: "d", StartTime: metav1.NewTime(changedAt.Add(time.Hour)),
+	}
 	want.UnattributedErrors = []fleetmanagementv1alpha1.PipelineError{{Message: "out of memory", Collectors: 1, ExampleCollectorID: "f"}}
 	g.Expect(counts).To(HaveValue(Equal(want)))
 }
@@ -234,7 +237,9 @@ func TestAppliedIsAGateForARollout(t *testing.T) {
 
 func TestAnErrorOnDifferentLinesIsOneError(t *testing.T) {
 	counts := countCollectors(newCollector("b", "FAILED", "1"+unknownComponent, time.Hour), newCollector("a", "FAILED", unknownComponent, time.Hour))
-	NewWithT(t).Expect(counts.Errors).To(ConsistOf(fleetmanagementv1alpha1.PipelineError{Message: unknownComponent, Collectors: 2, ExampleCollectorID: "a"}))
+	NewWithT(t).Expect(counts.Errors).To(ConsistOf(And(
+		HaveField("Message", unknownComponent), HaveField("Collectors", int32(2)), HaveField("ExampleCollectorID", "a"),
+	)))
 }
 
 func TestAPipelineIsNotAppliedIfManyCollectorsStopSoonAfterItsChange(t *testing.T) {

@@ -317,6 +317,9 @@ func (s *simulation) commit(p *simulatedPipeline, brokenOn []string) {
 
 func (s *simulation) restartCandor() {
 	s.tracker = new(rollout.Tracker)
+	for _, p := range s.pipelines {
+		s.tracker.Restore(s.server.Pipeline(p.name).GetId(), p.status)
+	}
 	s.restarted = s.clock.Now()
 }
 
@@ -369,7 +372,7 @@ func (s *simulation) list() {
 	for i, p := range s.pipelines {
 		counts := rollout.Count(pipelines[i], slices.Values(collectors), now, causes, p.status)
 		if s.hasTenants {
-			rollout.HideForeignErrors(counts, nil)
+			rollout.HideErrors(counts, nil, true)
 		}
 		if p.isWritten = rollout.Differ(p.status, counts); p.isWritten {
 			p.status = counts

@@ -95,8 +95,8 @@ func TestATenantDoesNotReadAnErrorThatTheOtherSuspectsEditCanHaveCaused(t *testi
 	i := newIncident(t)
 	i.edit(11*time.Minute, "a")
 	i.list(14*time.Minute, rejectingCanary("open /hunter2: permission denied", 14*time.Minute))
-	HideForeignErrors(i.statuses["b"], nil)
-	NewWithT(t).Expect(i.statuses["b"].Errors).To(ConsistOf(HaveField("Message", HavePrefix(hiddenError))))
+	HideErrors(i.statuses["b"], nil, true)
+	NewWithT(t).Expect(i.statuses["b"].Errors).To(ConsistOf(HaveField("Message", HavePrefix(hiddenByPolicy))))
 }
 
 func TestOnlyAChangeToASuspectEndsTheErrorOfAStoppedOrSilentCollector(t *testing.T) {

@@ -50,7 +50,7 @@ func TestAnUnattributedErrorEndsOnlyWithEvidence(t *testing.T) {
 			t.Run(fmt.Sprint(name, ", hidden: ", isHidden), func(t *testing.T) {
 				stored := countAt(new(Tracker), time.Hour, nil, failing)
 				if isHidden {
-					HideForeignErrors(stored, nil)
+					HideErrors(stored, nil, true)
 				}
 
 				g := NewWithT(t)
@@ -112,7 +112,7 @@ func TestATenantLearnsWhichCollectorHasStoppedButNotItsError(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(condition.Message).To(ContainSubstring("hunter2"))
 
-	HideForeignErrors(counts, &condition)
+	HideErrors(counts, &condition, true)
 	g.Expect(condition.Message).To(HavePrefix(`Collector "a" has reported no new result`))
 	g.Expect(fmt.Sprint(counts, condition)).NotTo(ContainSubstring("hunter2"))
 }

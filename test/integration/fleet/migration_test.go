@@ -56,6 +56,40 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline belongs to the Pipeline")
 	})
 
+	It("keeps what was done in Grafana before the migration, and reverts later edits", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.createMigratedPipeline(ctx, "same", env.addRemotePipeline("same"), "Synced")
+		env.createMigratedPipeline(ctx, "edited", env.addRemotePipeline("edited", setContents(editedContents)), "Synced")
+		env.createMigratedPipeline(ctx, "paused", env.addRemotePipeline("paused", disable), "Synced",
+			func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true })
+		env.createMigratedPipeline(ctx, "deleted", "404", "Synced")
+		env.startManager(ctx)
+		eventually(env, func() string { return env.pipelineStatus(ctx, "paused").SyncedHash }).ShouldNot(BeEmpty())
+		env.patchPipeline(ctx, "paused", `{"spec": {"paused": false}}`)
+		eventually(env, env.pipelineDrifted(ctx, "paused")).Should(Equal("True/RemoteModified"))
+		eventually(env, env.pipelineDrifted(ctx, "edited")).Should(Equal("True/RemoteModified"))
+		eventually(env, env.pipelineReady(ctx, "deleted")).Should(Equal("False/RemoteDeleted"))
+
+		writes := env.writes()
+		env.restartManager(ctx)
+		env.pollPipelines()
+		Expect(env.writes().Since(writes)).To(BeEmpty())
+		Expect(env.fleet.Calls(pipelineWrites...)).To(BeEmpty())
+
+		By("changing one manifest, and copying an edit to another")
+		env.patchPipeline(ctx, "edited", `{"spec": {"contents": "example { }"}}`)
+		eventually(env, env.remoteContents("edited")).Should(Equal("example { }"))
+		env.patchPipeline(ctx, "paused", `{"spec": {"enabled": false}}`)
+		eventually(env, env.pipelineDrifted(ctx, "paused")).Should(BeEmpty())
+
+		By("editing the pipelines in Grafana")
+		for _, name := range []string{"same", "edited", "paused"} {
+			env.fleet.EditPipeline(name, setContents("stray { }"))
+			env.pollPipelines()
+			eventually(env, env.remoteContents(name)).ShouldNot(Equal("stray { }"), name)
+		}
+	})
+
 	It("deletes its pipeline, which has no ownership metadata", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.createMigratedPipeline(ctx, "one", env.addRemotePipeline("one"), "Synced")

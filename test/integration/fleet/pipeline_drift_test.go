@@ -276,6 +276,24 @@ var _ = Describe("A read-only Pipeline", func() {
 		Entry("and the spec changes", `{"metadata": {"annotations": null}, "spec": {"contents": "example { }"}}`),
 	)
 
+	It("keeps an edit that it has not copied yet when the import mode changes to adopt", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		id := env.addRemotePipeline("existing")
+		env.startManager(ctx)
+		env.create(ctx, env.newPipeline("one", readOnly, withName("existing"), withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
+		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
+
+		env.fleet.EditPipeline(id, disable)
+		env.expectNoPipelineWrites(func() {
+			env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationImportMode+`": "adopt"}}}`)
+			eventually(env, env.pipelineDrifted(ctx, "one")).Should(Equal("True/RemoteModified"))
+			env.pollPipelines()
+		})
+
+		env.patchPipeline(ctx, "one", `{"spec": {"driftPolicy": "Correct"}}`)
+		eventually(env, func() bool { return env.remotePipeline(id).GetEnabled() }).Should(BeTrue())
+	})
+
 	It("manages its pipeline after the import mode changes to adopt", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing")

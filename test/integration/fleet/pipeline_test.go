@@ -696,9 +696,9 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		pollCollectors(env)
 		eventually(env, func() string { env.advanceClock(time.Minute); return applied(ctx, env)() }).Should(Equal("False/CollectorsFailed"))
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 1, 0, 2, 0}))
-		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(Equal([]fleetmanagementv1alpha1.PipelineError{
-			{Message: message, Collectors: 2, ExampleCollectorID: "edge-1"},
-		}))
+		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(ConsistOf(And(
+			HaveField("Message", message), HaveField("Collectors", int32(2)), HaveField("ExampleCollectorID", "edge-1"), HaveField("Suspects", BeZero()),
+		)))
 		eventually(env, env.events(ctx)).Should(ContainElement("Warning CollectorsFailed"))
 		eventually(env, env.pipelineCondition(ctx, "other", fleetmanagementv1alpha1.ConditionApplied)).Should(Equal("Unknown/ErrorsUnattributed"))
 		Expect(env.pipelineStatus(ctx, "other").Collectors.UnattributedErrors).To(ConsistOf(HaveField("Message", message)))
@@ -734,8 +734,9 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 			GinkgoHelper()
 			for _, name := range []string{"web", "second"} {
 				Expect(env.pipelineCondition(ctx, name, fleetmanagementv1alpha1.ConditionApplied)()).To(Equal("False/CollectorsFailed"))
-				Expect(env.pipelineStatus(ctx, name).Collectors.Errors).To(ConsistOf(
-					fleetmanagementv1alpha1.PipelineError{Message: message, Collectors: 1, ExampleCollectorID: "edge-1", Suspects: 2}))
+				Expect(env.pipelineStatus(ctx, name).Collectors.Errors).To(ConsistOf(And(
+					HaveField("Message", message), HaveField("Collectors", int32(1)), HaveField("ExampleCollectorID", "edge-1"), HaveField("Suspects", int32(2)),
+				)))
 			}
 		}
 		expectRejected()
@@ -757,22 +758,56 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		env.patchPipeline(ctx, "web", `{"spec":{"deletionPolicy":"Delete"}}`)
 		expectRejected()
 
+		By("restarting Candor, and editing a pipeline that is no suspect")
+		env.restartManager(ctx)
+		env.patchPipeline(ctx, "unchanged", `{"spec":{"contents":"example { }"}}`)
+		pass(3)
+		expectRejected()
+
 		By("withdrawing one pipeline")
 		env.patchPipeline(ctx, "web", `{"spec":{"matchers":["env=none"]}}`)
 		Expect(applied(ctx, env)()).To(Equal("False/NoMatch"))
 		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(BeEmpty())
 	})
 
-	DescribeTable("do not reveal another namespace's errors to a tenant", func(ctx SpecContext, change tenantPolicyOption, synced string) {
+	DescribeTable("do not reveal another namespace's errors", func(ctx SpecContext, isInherited bool) {
+		env := start(ctx)
+		const contents = `local.file "a" { filename = "/hunter2" }`
+		broken := env.newPipeline("broken", withNamespace(env.createOtherNamespace(ctx)))
+		broken.Spec.Contents = contents
+		if isInherited {
+			withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, env.addRemotePipeline("broken", setContents(contents)))(broken)
+			env.pollPipelines()
+		}
+		Expect(cluster.Client.Create(ctx, broken)).To(Succeed())
+		brokenStatus := func() string {
+			env.advanceClock(time.Minute)
+			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(broken), broken)).To(Succeed())
+			return fmt.Sprint(broken.Status.Conditions)
+		}
+		eventually(env, brokenStatus).Should(ContainSubstring("Synced"))
+
+		const message = "2:1: Failed to build component: building component: failed to read file: open /hunter2: no such file or directory"
+		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{Config: "FAILED", ConfigError: message})
+		eventually(env, brokenStatus).Should(ContainSubstring(message))
+		eventually(env, applied(ctx, env)).Should(Equal("Unknown/ErrorsUnattributed"))
+
+		status := env.pipelineStatus(ctx, "web")
+		text := fmt.Sprint(status.Collectors, status.Conditions)
+		Expect(text).To(ContainSubstring("another namespace"))
+		Expect(text).NotTo(Or(ContainSubstring("hunter2"), ContainSubstring("TenantPolicy")))
+	},
+		Entry("if Candor has created the other pipeline", false),
+		Entry("if the other pipeline has no ownership metadata", true),
+	)
+
+	DescribeTable("do not reveal another pipeline's errors to a tenant", func(ctx SpecContext, change tenantPolicyOption, synced string) {
 		env := newTenantEnvironment(ctx)
 		env.options.Fleet.CollectorPollInterval = time.Minute
 		env.fleet.PutCollector(&collectorv1.Collector{Id: "edge-1", LocalAttributes: map[string]string{"env": "prod"}})
-		broken := env.newPipeline("broken", withNamespace(env.createOtherNamespace(ctx)))
-		broken.Spec.Contents = `local.file "a" { filename = "/hunter2" }`
+		env.addRemotePipeline("broken", setContents(`local.file "a" { filename = "/hunter2" }`))
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("web"))
-		Expect(cluster.Client.Create(ctx, broken)).To(Succeed())
-		eventually(env, env.remotePipelineNames).Should(ConsistOf("web", "broken"))
 		const message = "2:1: Failed to build component: building component: failed to read file: open /hunter2: no such file or directory"
 		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{Config: "FAILED", ConfigError: message})
 		status := func() string {
@@ -789,12 +824,6 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(applied(ctx, env)()).To(Equal("Unknown/ErrorsUnattributed"))
 		Expect(status()).To(match.Substrings("1 of 1 collectors", "administrator"))
 		Expect(env.pipelineStatus(ctx, "web").Collectors.UnattributedErrors).To(ConsistOf(HaveField("ExampleCollectorID", "edge-1")))
-
-		By("showing the error to the pipeline's owner")
-		eventually(env, func() string {
-			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(broken), broken)).To(Succeed())
-			return fmt.Sprint(broken.Status.Conditions)
-		}).Should(ContainSubstring(message))
 
 		By("showing the error again without the policy")
 		Expect(cluster.Client.Delete(ctx, policy)).To(Succeed())
