@@ -28,9 +28,10 @@ kind: ClusterSignalPolicy
 metadata:
   name: platform
 spec:
-  # Candor creates Findings for vulnerabilities, failed checks and unscanned containers, in all namespaces.
+  # Candor creates Findings for vulnerabilities and unscanned containers, in all namespaces.
+  # To track failed checks too, add trivy/config and trivy/rbac. Most clusters fail many checks, and each gets a deadline.
   # With RHACS, create the Secret candor-rhacs, and use [rhacs, coverage].
-  providers: [trivy, trivy/config, trivy/rbac, coverage]
+  providers: [trivy, coverage]
   minSeverity: HIGH
   # Candor also selects vulnerabilities of lower severities if they have known exploits.
   exploitedMinSeverity: LOW

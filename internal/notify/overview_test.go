@@ -77,7 +77,7 @@ func TestTheFirstSummaryIsAPlan(t *testing.T) {
 		f.Spec.Evidence.Artifact.Repository = "shop/base"
 		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{TotalSteps: 2, Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"zlib"}, TargetVersion: "1.3.1", Vulnerabilities: 3}}}
 		s.finding(name + "-config").Spec.Source.Provider = "trivy/config"
-		s.summarize(name+"-config", "KSV017 HIGH check")
+		s.summarize(name+"-config", "KSV017 CRITICAL check")
 	}
 	parts := s.target.Plan(s.findings, s.now).Messages[0].Split()
 	s.Expect(bodies.ChatText(parts[0].Message)).To(And(ContainSubstring("5 open"), Not(ContainSubstring("Merge"))))
@@ -104,7 +104,7 @@ Merge https://git.example.com/pulls/7.
 Update or rebuild the image. That can remove 3 of its vulnerabilities.
 Details: kubectl candor fix api -n team-a
 
-3. KSV017 (Title of KSV017) is HIGH and fails in 2 resources.
+3. KSV017 (Title of KSV017) is CRITICAL and fails in 2 resources.
 Details: kubectl candor fix api-config -n team-a
 
 For the rest, run kubectl candor top -n team-a.

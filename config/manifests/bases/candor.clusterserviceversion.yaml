@@ -28,7 +28,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":{"windowSeconds":86400}}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":{"windowSeconds":86400}}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/internal-objects: '["explanations.candor.dev"]'
@@ -2042,7 +2042,7 @@ spec:
     ### 3. Create the policies
 
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
-    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
+    selects those and the HIGH and CRITICAL ones in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
     images, and proposes better ones. With RHACS, first download the file, change its `providers` to `[rhacs, coverage]`, and
     [add the token for scans](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md#scan-fixes).
 

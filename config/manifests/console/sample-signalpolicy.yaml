@@ -4,13 +4,14 @@ metadata:
   name: candor-signalpolicy
 spec:
   targetResource: {apiVersion: candor.dev/v1alpha1, kind: SignalPolicy}
-  title: Track severe problems
-  description: Creates Findings for the HIGH and CRITICAL problems that Trivy Operator reports in this project.
+  title: Track severe vulnerabilities
+  description: Creates Findings for the HIGH and CRITICAL vulnerabilities and the unscanned containers in this project.
   yaml: |
     apiVersion: candor.dev/v1alpha1
     kind: SignalPolicy
     metadata:
       name: default
     spec:
-      providers: [trivy, trivy/config, trivy/rbac, coverage]
+      # To track failed checks too, add trivy/config and trivy/rbac.
+      providers: [trivy, coverage]
       minSeverity: HIGH

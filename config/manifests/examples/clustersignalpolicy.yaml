@@ -3,7 +3,7 @@ kind: ClusterSignalPolicy
 metadata:
   name: platform
 spec:
-  providers: [trivy, trivy/config, trivy/rbac, coverage]
+  providers: [trivy, coverage]
   minSeverity: HIGH
   exploitedMinSeverity: LOW
   deadlines: {exploitedDays: 3, criticalDays: 7, highDays: 30}

@@ -5,8 +5,6 @@ metadata:
 spec:
   providers:
   - trivy
-  - trivy/config
-  - trivy/rbac
   - coverage
   minSeverity: HIGH
   explanations: null

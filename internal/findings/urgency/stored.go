@@ -12,12 +12,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // OfItem returns the urgency of an open ID in f's history. It has no EPSS, which a history does not store.
 func OfItem(f *candorv1alpha1.Finding, item history.Item, now time.Time) Entry {
 	isItem := func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }
-	e := Entry{IsExploited: slices.ContainsFunc(evidenceOf(f).Exploited, isItem), IsFixable: !item.NoFix, Rank: item.Rank()}
+	e := Entry{IsExploited: slices.ContainsFunc(evidenceOf(f).Exploited, isItem), IsFixable: !item.NoFix, IsCheck: hasChecks(f), Rank: item.Rank()}
 	if hasPassed(f.Status.DueTime.Time, now) {
 		period := deadline.PeriodForItem(deadline.RecordedAt(f, time.Time{}), f, item)
 		e.IsOverdue = hasPassed(period.Due, now)
@@ -74,9 +75,14 @@ func ofWhole(f *candorv1alpha1.Finding, now time.Time) Entry {
 	return Entry{
 		IsExploited: len(evidenceOf(f).Exploited) > 0,
 		IsFixable:   evidenceOf(f).Fixable > 0,
+		IsCheck:     hasChecks(f),
 		IsOverdue:   hasPassed(f.Status.DueTime.Time, now),
 		Rank:        findings.RankOf(string(f.Status.Severity)),
 	}
+}
+
+func hasChecks(f *candorv1alpha1.Finding) bool {
+	return provider.ClassOf(f.Spec.Source.Provider) == findings.ClassCheck
 }
 
 var noEvidence candorv1alpha1.Evidence

@@ -16,11 +16,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// Entry holds the facts about one entry that decide its urgency. The zero value is the least urgent.
+// Entry holds the facts about one entry that decide its urgency. The zero value is the least urgent vulnerability.
 type Entry struct {
 	IsExploited bool
 	// IsFixable is true for a vulnerability with a fixed version, and for every failed check or exposed secret.
-	IsFixable      bool
+	IsFixable bool
+	// IsCheck is true for a failed check. It follows the other entries of its severity, even if it is overdue.
+	IsCheck        bool
 	IsOverdue      bool
 	Rank           findings.Rank
 	EPSSPercentile uint8
@@ -48,8 +50,10 @@ func (e Entry) compareWithoutEPSS(other Entry) int {
 	return cmp.Or(
 		trueFirst(e.IsExploited, other.IsExploited),
 		trueFirst(e.isSevereAndFixable(), other.isSevereAndFixable()),
-		trueFirst(e.IsOverdue, other.IsOverdue),
+		trueFirst(e.IsOverdue && !e.IsCheck, other.IsOverdue && !other.IsCheck),
 		cmp.Compare(other.Rank, e.Rank),
+		trueFirst(!e.IsCheck, !other.IsCheck),
+		trueFirst(e.IsOverdue, other.IsOverdue),
 	)
 }
 
@@ -86,7 +90,7 @@ func (g *Group) add(e Entry, times int) {
 
 // Merge includes more containers of the same image, whose entries therefore do not add up.
 func (g *Group) Merge(other Group) {
-	if cmp.Or(other.Worst.Compare(g.Worst), cmp.Compare(g.Entries, other.Entries)) < 0 {
+	if g.Entries == 0 || cmp.Or(other.Worst.Compare(g.Worst), cmp.Compare(g.Entries, other.Entries)) < 0 {
 		g.Worst, g.Entries = other.Worst, other.Entries
 	}
 	if g.Containers == 0 || other.Since.Before(g.Since) {

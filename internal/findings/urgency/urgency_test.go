@@ -39,6 +39,15 @@ func TestEntriesAreOrderedByExploitFixDeadlineSeverityAndEPSS(t *testing.T) {
 	})
 }
 
+func TestAFailedCheckFollowsTheVulnerabilitiesOfItsSeverity(t *testing.T) {
+	expectOrder(t, []Group{
+		{Worst: Entry{IsFixable: true, IsCheck: true, Rank: findings.Critical}, Entries: 1, Containers: 1},
+		{Worst: Entry{IsFixable: true, Rank: findings.High}, Entries: 1, Containers: 1},
+		{Worst: Entry{IsFixable: true, IsCheck: true, IsOverdue: true, Rank: findings.High}, Entries: 1, Containers: 1},
+		{Worst: Entry{IsFixable: true, IsCheck: true, Rank: findings.High}, Entries: 9, Containers: 9},
+	})
+}
+
 func TestTiesGoToMoreEntriesThenMoreContainersThenTheOlderGroup(t *testing.T) {
 	high := Entry{Rank: findings.High}
 	earlier, later := time.Unix(1, 0), time.Unix(2, 0)

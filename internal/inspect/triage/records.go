@@ -40,6 +40,7 @@ type Record struct {
 	// as open although they have an Outcome.
 	IsLastKnown bool
 
+	isCheck bool
 	// period is the Deadline. Suppressed IDs have no Deadline, but keep the period that they had before the suppression.
 	period deadline.Period
 	// at is the time that the Record describes, or zero for now.
@@ -142,6 +143,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 			last = &Record{
 				Finding: f, IDs: ids[i : i+1], EntryDates: stored, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
 				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability, at: at,
+				isCheck: !isVulnerability && reportTypeOf(f).Class == findings.ClassCheck,
 			}
 			last.setDeadline(policies, at)
 			records = append(records, last)
@@ -371,7 +373,7 @@ func isWithin(t, start, end time.Time) bool { return !t.Before(start) && !t.Afte
 
 // urgencyAt returns the urgency of each of the IDs. At the zero time, none is overdue.
 func (r *Record) urgencyAt(t time.Time) urgency.Entry {
-	return urgency.Entry{IsExploited: r.IsExploited, IsFixable: !r.NoFix, IsOverdue: r.IsOverdueAt(t), Rank: r.Rank}
+	return urgency.Entry{IsExploited: r.IsExploited, IsFixable: !r.NoFix, IsCheck: r.isCheck, IsOverdue: r.IsOverdueAt(t), Rank: r.Rank}
 }
 
 // CompareRecords sorts current IDs before closed ones, and those by their ClosedTime, latest first. It then sorts unsuppressed IDs first,
