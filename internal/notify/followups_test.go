@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/support/bodies"
 	"github.com/candor-dev/candor/test/support/match"
@@ -114,6 +115,10 @@ func TestASinkReceivesEachEndingOnceBesideAMoreUrgentStep(t *testing.T) {
 		}, []string{"Declined", "Deployment/search", "deploy it yourself"}},
 		"an unreadable image": {withoutVerdict("NotComparable"), []string{"Do not deploy search 1.27.5"}},
 
+		"a suppression of all that it fixes": {func(u *update) {
+			rejected(u)
+			u.Status.Candidates[0].Removed, u.Status.Candidates[0].Added = &candorv1alpha1.VulnerabilitySet{}, &candorv1alpha1.VulnerabilitySet{}
+		}, nil},
 		"a scan that has failed":    {withoutVerdict("ScanFailed"), nil},
 		"a declined routine update": {func(u *update) { declined(u); u.Status.Proposal.Removed.Exploited = 0 }, nil},
 		"nothing is left to fix":    {func(u *update) { rejected(u); u.Status.State = candorv1alpha1.UpdateObsolete }, nil},
@@ -164,6 +169,17 @@ func TestARejectedVersionThatTheSinkNeverReceivedIsNoNews(t *testing.T) {
 	s := newBusyChannel(t)
 	rejected(s.propose("search", 7))
 	s.Expect(s.textAfter(day)).To(BeEmpty())
+}
+
+func TestOnlyTheFirstTaskReportsThatUpdatesAreBlocked(t *testing.T) {
+	g := NewWithT(t)
+	f := followUp{awaitsPerson: true, isAnnounced: true}
+	f.todo.Update = &nextstep.Step{State: nextstep.Blocked}
+	g.Expect(f.isWorthFollowing(true)).To(BeTrue())
+	g.Expect(f.isWorthFollowing(false)).To(BeFalse())
+
+	f.todo.Update.State = nextstep.NeedsPerson
+	g.Expect(f.isWorthFollowing(false)).To(BeTrue())
 }
 
 func TestProgramsReceiveNoWithdrawal(t *testing.T) {

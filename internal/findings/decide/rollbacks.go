@@ -54,7 +54,7 @@ func (s *step) followImages(result Result, err error) (Result, error) {
 // trackImages sets spec.tracking.images and spec.tracking.rollbacks. The other fields must already have their new values.
 func (s *step) trackImages(next *candorv1alpha1.Finding) {
 	tracking := &next.Spec.Tracking
-	if next.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone { // A later workload with this name returns to nothing.
+	if s.isDeleted(&next.Spec) { // A later workload with this name returns to nothing.
 		tracking.Images = nil
 		return
 	}
@@ -79,6 +79,16 @@ func (s *step) trackImages(next *candorv1alpha1.Finding) {
 	default:
 		tracking.Images = images
 	}
+}
+
+// isDeleted reports whether the workload is gone. A resolved Finding stays resolved then, so its outcome does not show that.
+func (s *step) isDeleted(spec *candorv1alpha1.FindingSpec) bool {
+	if spec.Observed == candorv1alpha1.OutcomeWorkloadGone {
+		return true
+	}
+
+	hasImagesToForget := s.wasResolved() && len(spec.Tracking.Images) > 0
+	return hasImagesToForget && s.workloadState() == reader.WorkloadGone
 }
 
 func isOpen(spec *candorv1alpha1.FindingSpec) bool {

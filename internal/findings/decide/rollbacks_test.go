@@ -211,18 +211,72 @@ func TestAFlappingReportIsNoRollback(t *testing.T) {
 	}
 }
 
-func TestARecreatedWorkloadWithAnOldImageIsNoRollback(t *testing.T) {
-	g, r := NewWithT(t), newReleases(t, "StatefulSet", "CVE-1", "CVE-1")
-	r.rollOut(1)
-	r.deletePod(1)
-	r.deleteReport(1)
-	r.setState(reader.WorkloadGone)
-	r.setState(reader.WorkloadExists)
-	r.start(0)
-	r.scanVersion(0)
+func TestAFlappingReportAboutAMovingTagIsNoRollback(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, reader.DeploymentKind)
+	for revision, build := range []string{"old", "new"} {
+		c.deploy(revision)
+		c.runPod(revision, build)
+		c.report(revision, latest(build, "CVE-1"))
+	}
+	c.deletePod(0)
+	c.scaleToZero(0)
+	c.deleteReport(0)
+	g.Expect(c.finding.Spec.Tracking.Images).To(HaveLen(2))
 
-	g.Expect(r.outcome()).To(Equal("StillPresent CVE-1"))
-	g.Expect(r.takenBack()).To(BeEmpty())
+	c.report(1, latest("old", "CVE-1"))
+	g.Expect(c.finding.Spec.Tracking.Rollbacks).To(BeEmpty())
+}
+
+func TestARollbackThatGoesFurtherDuringARestartIsNoticed(t *testing.T) {
+	g, r := NewWithT(t), newReleases(t, "StatefulSet", "CVE-1", "CVE-1", "CVE-1")
+	r.rollOut(1)
+	first := r.pods[r.name+"-1"]
+	r.rollOut(2)
+	r.start(1)
+	g.Expect(r.takenBack()).To(ConsistOf("v2"))
+
+	first.Spec.Containers[0].Image, first.Status.ContainerStatuses[0].ImageID = "shop/web:v0", "shop/web@sha256:v0"
+	r.pods[first.Name] = first
+	r.restart()
+	g.Expect(r.takenBack()).To(ConsistOf("v2", "v1"))
+}
+
+func TestARebuiltTagIsNoMoveWhileANodeRunsTheEarlierBuildUnderAnotherDigest(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	c.runPod(0, "old-on-the-node")
+	c.report(0, latest("old", "CVE-1"))
+
+	moved := HaveExactElements(HaveField("Digest", "sha256:new"), HaveField("Digest", "sha256:old"))
+	c.report(0, latest("new", "CVE-1"))
+	g.Expect(c.finding.Spec.Tracking.Images).NotTo(moved)
+
+	c.runPod(0, "new")
+	c.report(0, latest("new", "CVE-1"))
+	g.Expect(c.finding.Spec.Tracking.Images).To(moved)
+}
+
+func TestARecreatedWorkloadWithAnOldImageIsNoRollback(t *testing.T) {
+	forEachKindAndGain(t, func(g *WithT, r *releases) {
+		r.rollOut(1)
+		r.stop(1)
+		r.deleteReport(1)
+		r.setState(reader.WorkloadGone)
+		g.Expect(r.writesDuring(r.restart)).To(BeZero())
+
+		r.setState(reader.WorkloadExists)
+		r.start(0)
+		r.scanVersion(0)
+		g.Expect(r.outcome()).To(Equal("StillPresent CVE-1 CVE-2"))
+		g.Expect(r.takenBack()).To(BeEmpty())
+	})
+}
+
+func TestAMissingReportKeepsTheImagesOfAResolvedFinding(t *testing.T) {
+	r := newReleases(t, "StatefulSet", "CVE-1", "")
+	r.rollOut(1)
+	r.deleteReport(1)
+
+	NewWithT(t).Expect(r.finding.Spec.Tracking.Images).To(HaveLen(2))
 }
 
 // forgetImages turns the Finding into one that an earlier version has written.

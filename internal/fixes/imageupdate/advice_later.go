@@ -15,10 +15,10 @@ import (
 const NoTag = "none"
 
 // LaterRelease returns the release that Candor does not propose for u's image, but that a person should try. That is a candidate beyond
-// the scope, a chart version that cannot be compared, or a chart's gain while u has no offer. The most confirmed removals of exploits
-// win, then a gain, and then the lower version, even if a higher one removes more. The result can be unscanned. It is nil if the offer
-// removes all that has a fix, or if no release may do more than the offer. Candor scans its own candidates beyond the scope only if
-// the image has an exploit with a fix.
+// the scope, a chart version that cannot be compared, a chart's gain while u has no offer, or an image that fixes an exploited library on a
+// system without data. The most confirmed removals of exploits win, then a gain, and then the lower version, even if a higher one removes
+// more. The result can be unscanned. It is nil if the offer removes all that has a fix, or if no release may do more than the offer. Candor
+// scans its own candidates beyond the scope only if the image has an exploit with a fix.
 func LaterRelease(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	offer := u.Status.Offer()
 	if offer != nil && offer.RemovesAllFixable {
@@ -29,7 +29,7 @@ func LaterRelease(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	for i := range u.Status.Candidates {
 		c := &u.Status.Candidates[i]
 		isPassedOver := c.Chart != nil && offer == nil && c.Verdict.IsGain() // another version is best for the whole release
-		isUnproposed := c.BeyondScope || isPassedOver || IsIncomparableChart(c)
+		isUnproposed := c.BeyondScope || isPassedOver || IsIncomparableChart(c) || fixesExploitedLibrary(*c)
 		if isUnproposed && mayDoMore(u, c) && isMorePromising(c, best) {
 			best = c
 		}
@@ -53,6 +53,8 @@ func mayDoMore(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool 
 	case c.BeyondScope && u.Status.PullRequest.Declines(c):
 		// Only an exploit justifies naming a declined release. Beside an offer, DescribeDeclinedFix does that.
 		return offer == nil && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
+	case fixesExploitedLibrary(*c):
+		return offer == nil || confirmedRemovals(c).Exploited > confirmedRemovals(offer).Exploited
 	case c.Verdict.IsGain():
 		return offer == nil || removesMoreUrgent(c, offer) || confirmedRemovals(c).Total > confirmedRemovals(offer).Total
 	default:
@@ -128,6 +130,8 @@ func describeRelease(c *candorv1alpha1.Candidate) string {
 	switch {
 	case c.Verdict.IsGain():
 		return name + ", which " + DescribeEffect(c)
+	case fixesExploitedLibrary(*c):
+		return name + ", which " + describeFixedLibrary(c)
 	case c.Verdict == candorv1alpha1.VerdictUnknown && !IsIncomparableChart(c):
 		return name + ", which Candor could not compare with the running image"
 	default:
@@ -135,16 +139,31 @@ func describeRelease(c *candorv1alpha1.Candidate) string {
 	}
 }
 
-// explainLimit returns a sentence about why Candor does not propose c, with the setting that would allow it if there is one.
+// describeFixedLibrary returns a phrase such as "removes the exploited CVE-2026-1 from a library".
+func describeFixedLibrary(c *candorv1alpha1.Candidate) string {
+	text := "removes the exploited " + c.Removed.Top[0].ID + " from a library"
+	if c.Added.Total > 0 {
+		text += fmt.Sprintf(", and adds %s (%s)", countVulnerabilities(*c.Added), listSeverities(*c.Added))
+	}
+	return text
+}
+
+// explainLimit returns why Candor does not propose c, with the setting that would allow it if there is one.
 func explainLimit(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	const checkSystem = "Check its system packages yourself, because the scanner has no data for its operating system."
+
 	switch {
+	case fixesExploitedLibrary(*c) && IsOtherMajor(u, c.Version()):
+		return checkSystem + " Also read its release notes, because it is a major update."
+	case fixesExploitedLibrary(*c): // a wider scope would not make it a proposal
+		return checkSystem
 	case !c.BeyondScope && IsIncomparableChart(c):
 		return c.Message
 	case !c.BeyondScope:
 		// LaterRelease returns a gain within the scope only for a chart without an offer, as when another version is best for the release.
 		return "Candor prefers another version for the chart's other images, and updates a release with one version at a time."
 	case u.Status.PullRequest.Declines(c):
-		return DescribeDecline(u.Status.PullRequest, c)
+		return DescribeDecline(u, u.Status.PullRequest, c)
 	case IsOtherMajor(u, c.Version()):
 		return "Read its release notes first, because it is a major update, which Candor never proposes."
 	case !isWithin(u, c, candorv1alpha1.UpdateScopeMinor):

@@ -214,7 +214,7 @@ func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 
 // chooseVerb returns ifDoubtful unless c is better without a doubt.
 func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifDoubtful string) string {
-	if IsTradeOff(c) || IsRolledBack(c) || c.Unconfirmed != nil {
+	if IsTradeOff(c) || IsRolledBack(c) || c.Unconfirmed != nil || c.UnsupportedOS {
 		return ifDoubtful
 	}
 	return ifBetter

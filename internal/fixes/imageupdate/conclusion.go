@@ -98,6 +98,11 @@ func explainNoProposal(u *candorv1alpha1.ImageUpdate, facts SearchFacts, searchC
 	case slices.ContainsFunc(candidates, IsUnavailable):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, message+" If the registry is a cache, pull the tag through it, "+
 			"and otherwise check its policies. Candor retries with the next search.")
+	case slices.ContainsFunc(candidates, fixesExploitedLibrary):
+		// The libraries were compared, and the advice names that candidate.
+	case slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.UnsupportedOS }):
+		// Later releases will have the same system, so a wait would have no end.
+		return notReady(candorv1alpha1.ReasonScanIncomplete, message+" Compare the images yourself.")
 	case slices.ContainsFunc(candidates, hasUnusableScan):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, message+" Compare the images yourself, or wait for a newer "+noun+".")
 	case slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict.IsGain() }):

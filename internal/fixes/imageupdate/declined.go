@@ -76,8 +76,9 @@ func FindDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1al
 	return fix
 }
 
-// DescribeDecline returns why Candor does not propose a candidate that pr declines, and how to take it after all.
-func DescribeDecline(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
+// DescribeDecline returns why Candor does not propose a candidate that pr declines, and how to take it after all. pr is u's
+// status.pullRequest, or a newer reading of it.
+func DescribeDecline(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
 	const format = "%s, so Candor does not propose this version again. To take the update after all, %s."
 	d := DeclineFor(pr, c)
 
@@ -85,7 +86,7 @@ func DescribeDecline(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Can
 	if c.Rollback != nil {
 		cause = DescribeRollback(c.Rollback)
 	}
-	return fmt.Sprintf(format, cause, describeUndoing(d))
+	return fmt.Sprintf(format, cause, describeUndoing(u, pr, c))
 }
 
 // DescribeEarlierDecline returns a sentence about a result of FindObjectingDecline.
@@ -97,13 +98,13 @@ func DescribeEarlierDecline(d Decline) string {
 }
 
 // DescribeDeclinedFix returns a sentence for the result of FindDeclinedFix, or an empty string.
-func DescribeDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1alpha1.Candidate) string {
-	fix := FindDeclinedFix(status, offer)
+func DescribeDeclinedFix(u *candorv1alpha1.ImageUpdate, offer *candorv1alpha1.Candidate) string {
+	fix := FindDeclinedFix(&u.Status, offer)
 	if fix == nil {
 		return ""
 	}
 
-	remedy := describeUndoing(DeclineFor(status.PullRequest, fix))
+	remedy := describeUndoing(u, u.Status.PullRequest, fix)
 	return fmt.Sprintf("To take the declined version %s, which removes more exploited vulnerabilities, %s.", fix.Version(), remedy)
 }
 
@@ -119,15 +120,33 @@ func nameRefusal(d Decline) string {
 }
 
 // describeUndoing returns the way to take a declined update.
-func describeUndoing(d Decline) string {
-	switch {
+func describeUndoing(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
+	switch d := DeclineFor(pr, c); {
 	case d.Version == "": // only the cluster has shown the rollback
-		return "deploy it yourself"
+		return describeDeployment(u, pr, c)
 	case d.URL == "":
 		return "reopen its pull request, or set the version yourself"
 	case d.Reverted:
 		return "apply " + d.URL + " again"
 	default:
 		return "reopen " + d.URL + " and merge it"
+	}
+}
+
+// describeDeployment returns the way to deploy a version from which a workload has gone back. The cluster cannot tell a rollback from a
+// change by hand that Flux or Argo CD has undone, so the way must be one that lasts.
+func describeDeployment(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
+	var own candorv1alpha1.PullRequestStatus
+	if pr != nil && pr.Tag == c.Version() {
+		own = *pr
+	}
+
+	switch {
+	case !HasDeployer(u), own.State == candorv1alpha1.PullRequestMerged: // Git already has a merged version
+		return "deploy it yourself"
+	case own.State == candorv1alpha1.PullRequestClosed:
+		return "set it in Git, as " + own.URL + " did"
+	default:
+		return "set it in Git"
 	}
 }

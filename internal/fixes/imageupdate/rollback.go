@@ -67,21 +67,40 @@ func ApplyRollbacks(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.Imag
 	}
 }
 
-// FindRollback returns the first rollback from an image that c would deploy, or nil. The same digest always matches. The same tag
-// matches only if it is a version and c changes the tag, because otherwise a user has rolled back only one of its builds.
+// FindRollback returns the first rollback from an image that c would deploy, or nil. A release that sets a later version of any image
+// with a rollback is another release than the one that ran, so the images that it keeps do not decline it.
 func FindRollback(
 	rollbacks []candorv1alpha1.WorkloadRollback, running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate,
 ) *candorv1alpha1.WorkloadRollback {
+	changes := Changes(running, *c)
+	if slices.ContainsFunc(changes, func(change candorv1alpha1.ImageChange) bool { return followsRollback(change, rollbacks) }) {
+		return nil
+	}
+
 	for _, r := range rollbacks {
-		for _, change := range Changes(running, *c) {
-			isSameBuild := r.From.Digest != "" && r.From.Digest == change.To.Digest
-			isSameVersion := IsVersioned(r.From.Tag) && r.From.Tag == change.To.Tag && change.To.Tag != change.From.Tag
-			if isSameRepository(r.From, change.From) && (isSameBuild || isSameVersion) {
-				return &r
-			}
+		if slices.ContainsFunc(changes, func(change candorv1alpha1.ImageChange) bool { return deploysAgain(change, r) }) {
+			return &r
 		}
 	}
 	return nil
+}
+
+// deploysAgain reports whether a change sets the image that a workload has left. The same digest always matches. The same tag matches
+// only if it is a version and the change moves to it, because otherwise a user has rolled back only one of its builds.
+func deploysAgain(change candorv1alpha1.ImageChange, r candorv1alpha1.WorkloadRollback) bool {
+	isSameBuild := r.From.Digest != "" && r.From.Digest == change.To.Digest
+	isSameVersion := IsVersioned(r.From.Tag) && r.From.Tag == change.To.Tag && change.To.Tag != change.From.Tag
+	isSameImage := isSameBuild || isSameVersion
+	return isSameImage && isSameRepository(r.From, change.From)
+}
+
+// followsRollback reports whether a change sets a later version than one that a workload has left, and has no rollback itself.
+func followsRollback(change candorv1alpha1.ImageChange, rollbacks []candorv1alpha1.WorkloadRollback) bool {
+	isEarlier := func(r candorv1alpha1.WorkloadRollback) bool {
+		return isSameRepository(r.From, change.From) && isNewerTag(change.To.Tag, r.From.Tag)
+	}
+	isSame := func(r candorv1alpha1.WorkloadRollback) bool { return deploysAgain(change, r) }
+	return slices.ContainsFunc(rollbacks, isEarlier) && !slices.ContainsFunc(rollbacks, isSame)
 }
 
 // IsRolledBack reports whether a workload has gone back from c. c can be nil.

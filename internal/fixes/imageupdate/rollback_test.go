@@ -4,6 +4,8 @@
 package imageupdate
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -53,6 +55,49 @@ func TestAReleaseGoesBackAsAWhole(t *testing.T) {
 	NewWithT(t).Expect(IsRolledBack(&db.Status.Candidates[0])).To(BeTrue())
 }
 
+func TestARepairedChartIsAnotherRelease(t *testing.T) {
+	const running = "from: {repository: %s, tag: 1.0.0}, to: {repository: %[1]s, tag: %s}"
+	for name, test := range map[string]struct {
+		// left lists the images from which workloads have gone back.
+		left, app, exporter string
+		isDeclined          bool
+	}{
+		"the release that ran":               {"app:1.1.0 exporter:1.5.0", "1.1.0", "1.5.0", true},
+		"a repaired application":             {"app:1.1.0 exporter:1.5.0", "1.1.1", "1.5.0", false},
+		"a repair that went back too":        {"app:1.1.1 app:1.1.0 exporter:1.5.0", "1.1.1", "1.5.0", true},
+		"a second repair":                    {"app:1.1.1 app:1.1.0 exporter:1.5.0", "1.1.2", "1.5.0", false},
+		"a later image that had no rollback": {"exporter:1.5.0", "1.6.0", "1.5.0", true},
+		"the same tag of another image":      {"exporter:1.5.0", "1.5.0", "1.0.1", false},
+	} {
+		var rollbacks []candorv1alpha1.WorkloadRollback
+		for image := range strings.FieldsSeq(test.left) {
+			var r candorv1alpha1.WorkloadRollback
+			r.From.Repository, r.From.Tag, _ = strings.Cut(image, ":")
+			rollbacks = append(rollbacks, r)
+		}
+		c := fromYAML[candorv1alpha1.Candidate](
+			"chart: {images: [{" + fmt.Sprintf(running, "app", test.app) + "}, {" + fmt.Sprintf(running, "exporter", test.exporter) + "}]}")
+
+		NewWithT(t).Expect(FindRollback(rollbacks, candorv1alpha1.Artifact{}, &c) != nil).To(Equal(test.isDeclined), name)
+	}
+}
+
+func TestAChangeThatADeployerHasUndoneIsToBeMadeInGit(t *testing.T) {
+	const flux = "origin: {kind: Kustomization}, "
+	for status, want := range map[string]string{
+		"":   "deploy it yourself.",
+		flux: "set it in Git.",
+		flux + "pullRequest: {state: Closed, tag: 1.0.1, url: pull/1}, ": "set it in Git, as pull/1 did.",
+		flux + "pullRequest: {state: Closed, tag: 1.0.2, url: pull/1}, ": "set it in Git.",
+		flux + "pullRequest: {state: Merged, tag: 1.0.1, url: pull/1}, ": "deploy it yourself.",
+	} {
+		u := rolledBackFrom("repository: shop/web, tag: 1.0.1", status+"candidates: [{tag: 1.0.1}]")
+		ApplyRollbacks(u, nil)
+
+		NewWithT(t).Expect(DescribeDecline(u, u.Status.PullRequest, &u.Status.Candidates[0])).To(HaveSuffix(want), status)
+	}
+}
+
 func TestOnlyANewerVersionIsARollback(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(rolledBackFrom("repository: shop/web, tag: 1.0.1", "").Spec.Rollbacks).To(HaveLen(1), "two Findings with the same rollback")
@@ -67,7 +112,7 @@ func TestAMergedVersionGivesWayAfterItsRollback(t *testing.T) {
 	ApplyRollbacks(u, nil)
 
 	g.Expect(ChooseFor(u, nil)).To(haveTag("1.0.2"))
-	g.Expect(DescribeDecline(nil, &u.Status.Candidates[0])).To(Equal("Deployment/web went back from web 1.0.1 on 2027-01-04, " +
+	g.Expect(DescribeDecline(u, nil, &u.Status.Candidates[0])).To(Equal("Deployment/web went back from web 1.0.1 on 2027-01-04, " +
 		"so Candor does not propose this version again. To take the update after all, deploy it yourself."))
 }
 

@@ -25,6 +25,36 @@ func (c Comparison) losesSystemData() bool {
 	return c.Report.IsOSUnsupported && !c.Baseline.Report.IsOSUnsupported
 }
 
+// withFixedLibraries adds the comparison of the libraries to a candidate that loses the data for its system, if that shows the removal of
+// an exploit, and adds none. The verdict stays Unknown, so only the advice names c.
+func withFixedLibraries(c candorv1alpha1.Candidate, comparison Comparison) candorv1alpha1.Candidate {
+	before, after := comparison.Baseline.Report, *comparison.Report
+	if after.DataSource != before.DataSource {
+		return c
+	}
+
+	// The entries of the system count as remaining, because the scanner has not looked for them.
+	isInLibrary := func(e findings.Entry) bool { return e.Part == findings.PartApplication }
+	after.Entries = slices.Concat(after.Entries, slices.DeleteFunc(slices.Clone(before.Entries), isInLibrary))
+	d := comparison.Baseline.compare(&after)
+
+	removed, added := summarize(d.removed), summarize(d.added)
+	if removed.Exploited == 0 || added.Exploited > 0 {
+		return c
+	}
+
+	c.Removed = removed
+	c.Added = added
+	c.Remaining = summarize(d.remaining)
+	c.RemovedHashes = encodeRemovals(d)
+	return c
+}
+
+// fixesExploitedLibrary reports whether withFixedLibraries has added a comparison to c.
+func fixesExploitedLibrary(c candorv1alpha1.Candidate) bool {
+	return c.UnsupportedOS && c.Removed != nil
+}
+
 // withUnconfirmed returns the report about the new image. If all entries for system packages have vanished in a way that a rebuild does not
 // explain, the result has them again.
 func (c Comparison) withUnconfirmed() *findings.Report {

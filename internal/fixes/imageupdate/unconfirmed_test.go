@@ -24,6 +24,7 @@ func debianWith(release, entries string) *findings.Report {
 	report := newReport("debian", entries)
 	report.OSMajor = release
 	for i, e := range report.Entries {
+		report.Entries[i].Part = findings.PartApplication
 		if e.Package != "lib" {
 			report.Entries[i].Part = findings.PartOS
 		}
@@ -93,6 +94,40 @@ func TestASystemWithoutDataIsNotComparable(t *testing.T) {
 	onlyLibraries := debianWith("forky/sid", "L/HIGH/lib")
 	onlyLibraries.IsOSUnsupported = true
 	g.Expect(judgeAgainst(onlyLibraries, "1.1.0", unread).Verdict).To(Equal(candorv1alpha1.VerdictBetter), "neither image has data")
+}
+
+func TestAFixedExploitInALibraryIsNamedOnASystemWithoutData(t *testing.T) {
+	const advice = "Try the tag 1.1.0, which removes the exploited KEV1 from a library"
+	for name, test := range map[string]struct{ running, candidate, want string }{
+		"a fixed library":          {"KEV1/HIGH/lib A/HIGH/ssl", "", advice + ". Check its system packages yourself"},
+		"an addition":              {"KEV1/HIGH/lib", "N/HIGH/lib", advice + ", and adds 1 vulnerability (1 high)."},
+		"the same library":         {"KEV1/HIGH/lib", "KEV1/HIGH/lib", ""},
+		"another exploit":          {"KEV1/HIGH/lib", "KEV2/LOW/lib", ""},
+		"an exploit in the system": {"KEV1/HIGH/ssl L/HIGH/lib", "", ""},
+		"an exploit in both":       {"KEV1/HIGH/ssl KEV1/HIGH/lib", "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, u, unread := NewWithT(t), updateWith(""), debianWith("forky/sid", test.candidate)
+			unread.IsOSUnsupported = true
+			u.Status.Candidates = []candorv1alpha1.Candidate{judgeAgainst(debianWith("12", test.running), "1.1.0", unread)}
+
+			g.Expect(ChooseFor(u, nil)).To(BeNil())
+			conclusion := Conclude(u, SearchFacts{})
+			g.Expect(conclusion.Message).NotTo(Or(ContainSubstring("wait"), ContainSubstring("KEV1")))
+			if test.want == "" {
+				g.Expect(LaterRelease(u)).To(BeNil())
+				g.Expect(conclusion.Reason).To(Equal(candorv1alpha1.ReasonScanIncomplete))
+				return
+			}
+			g.Expect(conclusion.Reason).To(Equal(candorv1alpha1.ReasonNoBetterImage))
+			g.Expect(AdviseLaterRelease(u, LaterRelease(u), "").Message).To(HavePrefix(test.want))
+
+			u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{Total: 1}}
+			g.Expect(DescribeLaterRelease(u)).To(HavePrefix("Decide whether to upgrade to the tag 1.1.0"))
+			u.Status.Proposal.Removed.Exploited = 1
+			g.Expect(DescribeLaterRelease(u)).To(BeEmpty(), "the proposal removes the exploit too")
+		})
+	}
 }
 
 func TestUnconfirmedRemovalsEndNoSearch(t *testing.T) {

@@ -58,7 +58,7 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 }
 
 // Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. The first rule that applies decides:
-//   - Unknown, if the reports for an image cannot be compared.
+//   - Unknown, if the reports for an image cannot be compared. See withFixedLibraries for an image on a system without data.
 //   - Rejected, if no image loses a wanted vulnerability.
 //   - With a serious addition, TradeOff if the sum over all images is a clear gain, and otherwise Rejected.
 //   - TradeOff, if the HIGH and CRITICAL additions outnumber such removals, including unselected ones.
@@ -86,6 +86,9 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 			c.Reason = reason
 			c.UnsupportedOS = reason == candorv1alpha1.UnknownNotComparable && comparison.losesSystemData()
 			c.Message = findings.Clean(message, maxMessage)
+			if c.UnsupportedOS && !c.AdviceOnly && replacesOwnImage(&c, i) {
+				return withFixedLibraries(c, comparison)
+			}
 			return c
 		}
 

@@ -150,7 +150,7 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	step.Others = listOthers(u, step.PullRequest)
 
 	if step.Candidate != nil {
-		step.declinedFix = say(RoleFix, quote(imageupdate.DescribeDeclinedFix(&u.Status, step.Candidate))).withLinks(addresses)
+		step.declinedFix = say(RoleFix, quote(imageupdate.DescribeDeclinedFix(u, step.Candidate))).withLinks(addresses)
 	}
 	return step.withTexts()
 }
@@ -211,6 +211,8 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case opensNoPullRequests && imageupdate.NameMajorChanges(offer) != "":
 		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, body: say(RoleWarning,
 			own("Read the release notes"), own(" before you deploy the new version, which takes "), quote(imageupdate.NameMajorChanges(offer)), own("."))}
+	case opensNoPullRequests && imageupdate.HasDeployer(u): // Flux or Argo CD would undo a change in the cluster
+		return newStep(NeedsPerson, candorv1alpha1.ReasonProposed, own("Set the new version in Git."))
 	case opensNoPullRequests:
 		return newStep(NeedsPerson, candorv1alpha1.ReasonProposed, own("Deploy the new version."))
 	case AwaitsRollout(u):
@@ -234,7 +236,7 @@ func stepOfDecline(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 	var message Part
 	switch {
 	case decline.URL != "", imageupdate.IsRolledBack(c):
-		message = quote(imageupdate.DescribeDecline(pr, c))
+		message = quote(imageupdate.DescribeDecline(u, pr, c))
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		message = quote(condition.Message)
 	default:

@@ -332,7 +332,7 @@ func (f Facts) nextForProposal() Decision {
 	case f.hasFix():
 		return Decision{Action: Link}
 	case f.Record.Declines(f.proposal()):
-		return f.report(candorv1alpha1.ReasonPullRequestDeclined, imageupdate.DescribeDecline(&f.Record, f.proposal()))
+		return f.report(candorv1alpha1.ReasonPullRequestDeclined, imageupdate.DescribeDecline(f.Update, &f.Record, f.proposal()))
 	case f.lacksDrafts():
 		return f.report(candorv1alpha1.ReasonDraftNotSupported, f.explainDrafts())
 	case f.hasUnusablePrefix():
