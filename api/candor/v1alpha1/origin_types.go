@@ -77,11 +77,13 @@ const (
 	ObstacleHydrationFailed ObstacleCause = "HydrationFailed"
 	// ObstacleRolledBack means that Flux has rolled a failed upgrade back.
 	ObstacleRolledBack ObstacleCause = "RolledBack"
+	// ObstacleNotReady means that a HelmRelease or a source has not been ready for 10 minutes, for another reason than a failed upgrade.
+	ObstacleNotReady ObstacleCause = "NotReady"
 )
 
 // Obstacle keeps Flux or Argo CD from deploying a commit.
 type Obstacle struct {
-	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed, HydrationFailed or RolledBack.
+	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed, HydrationFailed, RolledBack or NotReady.
 	// +required
 	Cause ObstacleCause `json:"cause,omitempty"`
 

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -52,7 +53,8 @@ type getter = func(ctx context.Context, kind schema.GroupVersionKind, namespace,
 // Reader reads origins.
 type Reader struct {
 	// API must read from the API server instead of the cache.
-	API client.Reader
+	API   client.Reader
+	Clock clock.PassiveClock
 	// ArgoNamespaces defaults to DefaultArgoNamespaces.
 	ArgoNamespaces []string
 	// Hub is nil unless an Argo CD in another cluster deploys to this one.
@@ -78,7 +80,7 @@ type Deployment struct {
 // status.origin, or else the first. The others are about to get ImageUpdates of their own. If the hub cannot be read, the error
 // is a *fault.Fault.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
-	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces}
+	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces, Now: r.Clock.Now()}
 	if len(finder.ArgoNamespaces) == 0 {
 		finder.ArgoNamespaces = DefaultArgoNamespaces
 	}

@@ -8,6 +8,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
+	"time"
 )
 
 // maxReleaseName is the length of the longest name that Helm accepts.
@@ -28,14 +29,16 @@ type FluxStatus struct {
 	// History starts with the latest release of a HelmRelease, or with the latest finished reconciliation of a Kustomization.
 	History []struct{ ChartVersion, ConfigDigest, LastReconciledStatus string }
 	// HelmChart is the namespace and name of the chart that Flux has created for a HelmRelease, in the namespace of the chart's source.
-	HelmChart       string
-	UpgradeFailures int
+	HelmChart string
+	// Failures counts the failed Helm actions, and UpgradeFailures only the upgrades that have stored a release. A success resets neither.
+	Failures, UpgradeFailures int
 }
 
 // Condition is a condition of Flux or Argo CD.
 type Condition struct {
 	Type, Status, Reason string
 	ObservedGeneration   *int64
+	LastTransitionTime   time.Time
 }
 
 // Ready returns the Ready condition, or the zero value.

@@ -17,6 +17,10 @@ const maxRetries = 5
 // maxSyncTime is the time after which a running sync counts as failed. Argo CD waits forever for a hook or a wave that does not get healthy.
 const maxSyncTime = time.Hour
 
+// MaxNotReadyTime is the time after which a HelmRelease or a source that is not ready needs a person. An ordinary rollout waits less for a
+// chart or a dependency.
+const MaxNotReadyTime = 10 * time.Minute
+
 const outOfSync = "OutOfSync"
 
 const reasonDependency, reasonUnhealthy = "DependencyNotReady", "HealthCheckFailed"
@@ -106,17 +110,44 @@ func (k Kustomization) lastFailure() string {
 }
 
 // Obstacle returns the reason why Flux does not deploy a commit without a person, or "".
-func (r HelmRelease) Obstacle() candorv1alpha1.ObstacleCause {
+func (r HelmRelease) Obstacle(now time.Time) candorv1alpha1.ObstacleCause {
 	hasGivenUp := r.Status.condition("Stalled").Status == "True" || r.Status.UpgradeFailures > maxRetries
+	staysNotReady := r.Status.staysNotReady(now)
+
+	// If Helm refuses an upgrade, Flux retries for ever. Each retry sets Ready anew, so only the count shows that the failure lasts.
+	isLasting := staysNotReady || r.Status.Failures > maxRetries
+	keepsFailing := isLasting && r.Status.condition("Released").Status == "False"
+	hasFailed := hasGivenUp || keepsFailing
+
 	switch {
 	case r.Spec.Suspend:
 		return candorv1alpha1.ObstacleSuspended
-	case !hasGivenUp || r.Status.Ready().Status == "True":
+	case r.Status.Ready().Status == "True":
 		return ""
-	case r.Status.condition("Remediated").Reason == "RollbackSucceeded":
+	case hasFailed && r.Status.condition("Remediated").Reason == "RollbackSucceeded":
 		return candorv1alpha1.ObstacleRolledBack
+	case hasFailed:
+		return candorv1alpha1.ObstacleFailed
+	case staysNotReady: // whatever the reason, such as a chart that cannot be pulled or missing values
+		return candorv1alpha1.ObstacleNotReady
 	}
-	return candorv1alpha1.ObstacleFailed
+	return ""
+}
+
+// Obstacle returns the reason why a source fetches no change without a person, or "".
+func (s Source) Obstacle(now time.Time) candorv1alpha1.ObstacleCause {
+	switch {
+	case s.Spec.Suspend:
+		return candorv1alpha1.ObstacleSuspended
+	case s.Status.staysNotReady(now):
+		return candorv1alpha1.ObstacleNotReady
+	}
+	return ""
+}
+
+func (s FluxStatus) staysNotReady(now time.Time) bool {
+	ready := s.Ready()
+	return ready.Status == "False" && now.Sub(ready.LastTransitionTime) >= MaxNotReadyTime
 }
 
 // AwaitsDependency reports whether a Kustomization or HelmRelease waits for a resource in its spec.dependsOn.

@@ -76,6 +76,8 @@ func AfterMerge(o *candorv1alpha1.Obstacle) Advice {
 		return toDeploy(resource+" is suspended.", resumeCommand(o))
 	case candorv1alpha1.ObstacleRolledBack:
 		return toInspect("The last upgrade of "+resource+" failed, and Flux rolled it back.", o)
+	case candorv1alpha1.ObstacleNotReady:
+		return toInspect(fmt.Sprintf("%s has not been ready for at least %.0f minutes.", resource, deployer.MaxNotReadyTime.Minutes()), o)
 	case candorv1alpha1.ObstacleHydrationFailed:
 		return toInspect("The last hydration of "+resource+" failed, as its status.sourceHydrator shows.", o)
 	case candorv1alpha1.ObstacleFailed:

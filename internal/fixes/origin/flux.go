@@ -145,7 +145,7 @@ func (f Finder) readGitRepository(ctx context.Context, user *Origin, ref Ref) (G
 		return Git{}, notFetched(ref)
 	}
 	if user.Kind == KindKustomization { // a HelmRelease gets this stage from the Kustomization that has the edited files
-		user.addSource(resource, nil)
+		user.addSource(resource, nil, f.Now)
 	}
 	for _, field := range deployer.Unfollowed[deployer.SourceSpec](resource.Object["spec"]) {
 		user.Source.Unfollowed = append(user.Source.Unfollowed, field+" of GitRepository "+ref.Name)
@@ -295,13 +295,13 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 	chart.Secret = secretOf(source, ref.Namespace)
 	if ref.Kind == deployer.KindHelmRepository {
 		if !strings.HasPrefix(source.URL, "oci://") { // Flux keeps no index of a registry, and ignores the suspension
-			o.addSource(resource, template.Version)
+			o.addSource(resource, template.Version, f.Now)
 		}
 		chart.locate(source.HelmChart(template.HelmChartSpec), o.Ref, "spec.chart.spec.version")
 		chart.Version = cmp.Or(chart.Version, "*")
 		return nil, nil
 	}
-	o.addSource(resource, source.Ref.Tag)
+	o.addSource(resource, source.Ref.Tag, f.Now)
 	chart.locateOCI(source, ref, "spec")
 	return nil, nil
 }

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -22,7 +23,7 @@ import (
 // byUrgency lists the causes in the order in which a person must remove them.
 var byUrgency = []candorv1alpha1.ObstacleCause{
 	candorv1alpha1.ObstacleSuspended, candorv1alpha1.ObstacleHydrationFailed, candorv1alpha1.ObstacleRolledBack, candorv1alpha1.ObstacleFailed,
-	candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks,
+	candorv1alpha1.ObstacleNotReady, candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks,
 }
 
 // stage is a resource that must act before a commit runs: the origin, or one of its parents.
@@ -58,15 +59,15 @@ func readArgoStage(resource *unstructured.Unstructured, sync deployer.Sync) stag
 	return stage{Ref: refOf(resource), cause: application.Obstacle(sync), isSyncing: application.IsSyncing()}
 }
 
-// readFluxStage returns the stage of a Kustomization or HelmRelease. Waiting for a dependency is part of each rollout, so only the
-// dependency's own obstacle counts. visited has the resources that the walk has reached, because they can wait for each other.
+// readFluxStage returns the stage of a Kustomization or HelmRelease. Waiting for a dependency is part of each rollout, so the
+// dependency's own obstacle comes first. visited has the resources that the walk has reached, because they can wait for each other.
 func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstructured, visited sets.Set[Ref]) (stage, error) {
 	own, isDependency := stage{Ref: refOf(resource)}, len(visited) > 0
 	visited.Insert(own.Ref)
 	var dependencies []deployer.Reference
 	if own.Kind == KindHelmRelease {
 		release := deployer.Read[deployer.HelmRelease](resource.Object)
-		own.cause, dependencies = release.Obstacle(), release.Spec.DependsOn
+		own.cause, dependencies = release.Obstacle(f.Now), release.Spec.DependsOn
 	} else {
 		k := deployer.Read[deployer.Kustomization](resource.Object)
 		own.cause, dependencies = k.Obstacle(), k.Spec.DependsOn
@@ -76,7 +77,8 @@ func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstru
 		own.cause = cmp.Or(own.cause, candorv1alpha1.ObstacleFailed)
 	}
 	isWaiting := deployer.Read[deployer.FluxStatus](resource.Object["status"]).AwaitsDependency()
-	if own.cause != "" || !isWaiting {
+	hasOwnCause := own.cause != "" && own.cause != candorv1alpha1.ObstacleNotReady
+	if hasOwnCause || !isWaiting {
 		return own, nil
 	}
 	for _, reference := range dependencies {
@@ -102,11 +104,18 @@ func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstru
 	return own, nil
 }
 
-// addSource puts a suspended source before the origin's other stages. appliedSpec is nil if each change passes through the source.
-func (o *Origin) addSource(source *unstructured.Unstructured, appliedSpec any) {
-	if deployer.Read[deployer.Source](source.Object).Spec.Suspend {
-		o.stages = slices.Insert(o.stages, 0, stage{Ref: refOf(source), cause: candorv1alpha1.ObstacleSuspended, appliedSpec: appliedSpec})
+// addSource puts a source that has an obstacle before the origin's other stages. appliedSpec is nil if each change passes through the source.
+func (o *Origin) addSource(source *unstructured.Unstructured, appliedSpec any, now time.Time) {
+	cause := deployer.Read[deployer.Source](source.Object).Obstacle(now)
+	if cause == "" {
+		return
 	}
+
+	// Flux applies not even new values while the OCIRepository of a release is not ready.
+	if cause == candorv1alpha1.ObstacleNotReady && source.GetKind() == deployer.KindOCIRepository {
+		appliedSpec = nil
+	}
+	o.stages = slices.Insert(o.stages, 0, stage{Ref: refOf(source), cause: cause, appliedSpec: appliedSpec})
 }
 
 // Container is a container that has a Finding.

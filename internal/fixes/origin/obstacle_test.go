@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -28,6 +29,9 @@ const (
 	hookOfWeb       = "annotations: {argocd.argoproj.io/tracking-id: 'web:batch/Job:shop/migrate', argocd.argoproj.io/hook: PreSync}"
 )
 
+// now is an hour after the recorded resources' last changes.
+var now = time.Date(2026, time.December, 31, 10, 0, 0, 0, time.UTC)
+
 // workload returns a workload in the namespace shop, whose container "app" has the given tag.
 func workload(apiVersion, kind, metadata, tag string) *unstructured.Unstructured {
 	o := &unstructured.Unstructured{}
@@ -45,7 +49,7 @@ func deploymentWith(metadata, tag string) *unstructured.Unstructured {
 
 func (c cluster) originOf(t *testing.T, w *unstructured.Unstructured) *origin.Origin {
 	t.Helper()
-	found, err := origin.Finder{Get: c.get, ArgoNamespaces: []string{"argocd"}}.Find(t.Context(), w)
+	found, err := origin.Finder{Get: c.get, ArgoNamespaces: []string{"argocd"}, Now: now}.Find(t.Context(), w)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return found
 }
@@ -191,6 +195,56 @@ func TestFluxsStateBecomesAnObstacle(t *testing.T) {
 		"a cycle of dependencies":  {waitingFor(cycle), plain, ""},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(c.describeObstacle(t, c.workload)).To(Equal(c.want)) })
+	}
+}
+
+// condition returns an item of status.conditions that has had its status for the given time.
+func condition(conditionType, status, reason string, age time.Duration) string {
+	return fmt.Sprintf("{type: %s, status: '%s', reason: %s, lastTransitionTime: '%s'}", conditionType, status, reason, now.Add(-age).Format(time.RFC3339))
+}
+
+func TestAReleaseOrSourceThatStaysNotReadyIsAnObstacle(t *testing.T) {
+	const charts, registry, brief, long = "HelmRepository shop/web", "OCIRepository shop/web", 9 * time.Minute, 10 * time.Minute
+	ready, released := condition("Ready", "True", "Succeeded", long), condition("Released", "True", "InstallSucceeded", long)
+	retrying, refused := condition("Ready", "Unknown", "Progressing", 0), condition("Released", "False", "UpgradeFailed", 0)
+	notReady := func(reason string, age time.Duration) string { return condition("Ready", "False", reason, age) }
+	status := func(failures int, conditions ...string) string {
+		return fmt.Sprintf("status: {failures: %d, conditions: [%s]}", failures, strings.Join(conditions, ", "))
+	}
+
+	for name, test := range map[string]struct{ release, source, sourceStatus, want string }{
+		"a refused upgrade":           {release: status(6, notReady("UpgradeFailed", 0), refused), want: "Failed " + webRelease},
+		"its retry":                   {release: status(6, retrying, refused), want: "Failed " + webRelease},
+		"its first retries":           {release: status(5, notReady("UpgradeFailed", brief), refused)},
+		"a long wait for the retry":   {release: status(1, notReady("UpgradeFailed", long), refused), want: "Failed " + webRelease},
+		"failures before a success":   {release: status(22, ready, released)},
+		"progress after that success": {release: status(22, retrying, released)},
+		"a slow upgrade":              {release: status(0, condition("Ready", "Unknown", "Progressing", long), released)},
+		"a chart that is pulled":      {release: status(0, notReady("SourceNotReady", brief), released)},
+		"a chart that stays missing":  {release: status(0, notReady("SourceNotReady", long), released), want: "NotReady " + webRelease},
+		"an unknown reason":           {release: status(0, notReady("AddedNextYear", long), released), want: "NotReady " + webRelease},
+		"a wait for a suspended one":  {release: status(0, notReady("DependencyNotReady", long), released), want: "Suspended HelmRelease shop/db"},
+
+		"a registry's brief outage":        {status(0, ready), registry, status(0, notReady("PullFailed", brief)), ""},
+		"a chart without a signature":      {status(0, notReady("SourceNotReady", long)), registry, status(0, notReady("VerificationError", long)), "NotReady " + registry},
+		"an index that values do not need": {status(0, ready), charts, status(0, notReady("Failed", long)), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			chart := "chart: {spec: {chart: web, version: 2.3.0, sourceRef: {kind: HelmRepository, name: web}}}"
+			if test.source == registry {
+				chart = "chartRef: {kind: OCIRepository, name: web}"
+			}
+
+			c := recordedFlux("ready", "")
+			c["HelmRelease shop/db"] = gitopscrds.Recorded("release-suspended")
+			c[webRelease] = fmt.Sprintf("{metadata: {%s}, spec: {dependsOn: [{name: db}], %s}, %s}", inKustomization, chart, test.release)
+			if test.source != "" {
+				c[test.source] = "{spec: {url: 'https://charts.test/web', ref: {tag: 2.4.0}}, " + test.sourceStatus + "}"
+			}
+
+			w := deploymentWith("annotations: {meta.helm.sh/release-name: web}, "+inRelease, "1.0.0")
+			NewWithT(t).Expect(c.describeObstacle(t, w)).To(Equal(test.want))
+		})
 	}
 }
 

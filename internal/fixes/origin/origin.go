@@ -14,6 +14,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -179,6 +180,8 @@ type Finder struct {
 	// OpenHub is nil unless an Argo CD in another cluster deploys to this one. It is called only if no origin in this cluster is known to
 	// deploy to it.
 	OpenHub func() (*Hub, error)
+	// Now is the current time. Only obstacles depend on it.
+	Now time.Time
 }
 
 // Hub is an Argo CD in another cluster.

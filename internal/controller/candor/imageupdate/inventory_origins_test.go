@@ -32,7 +32,7 @@ func (r *refusingReader) Get(_ context.Context, key client.ObjectKey, _ client.O
 
 func TestAnUnconfirmedOriginIsReadLessAndLessOften(t *testing.T) {
 	api, clock := &refusingReader{}, clocktesting.NewFakeClock(time.Now())
-	r := &InventoryReconciler{Sources: Sources{Clock: clock}, Origins: &origins.Reader{API: api}, origins: lru.NewLRUExpireCacheWithClock(1, clock)}
+	r := &InventoryReconciler{Sources: Sources{Clock: clock}, Origins: &origins.Reader{API: api, Clock: clock}, origins: lru.NewLRUExpireCacheWithClock(1, clock)}
 	for range 24 * 60 {
 		lookup := originLookup{InventoryReconciler: r, namespace: "shop"}
 		lookup.find(t.Context(), candorv1alpha1.WorkloadReference{Kind: "Deployment", Name: "web"})

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -33,7 +34,7 @@ func TestTheOriginsOfALargeClusterAreReadOnce(t *testing.T) {
 	const updates = 10_000
 	g := NewWithT(t)
 	api := &countingReader{}
-	r := &Reconciler{Origins: &origins.Reader{API: api}, origins: lru.NewLRUExpireCache(maxCachedOrigins)}
+	r := &Reconciler{Origins: &origins.Reader{API: api, Clock: clock.RealClock{}}, origins: lru.NewLRUExpireCache(maxCachedOrigins)}
 
 	for range 2 {
 		for i := range updates {

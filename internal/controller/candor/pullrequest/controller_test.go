@@ -198,7 +198,7 @@ func (f *fixture) newReconciler() *Reconciler {
 		requests: ignoredRequests{},
 		Git: &gitaccess.Client{
 			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
-			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
+			PollInterval: poll, Origins: &origins.Reader{API: c, Clock: f.clock}, Renderer: f.renderer,
 			Capabilities: func() (deployer.Capabilities, error) { return deployer.Capabilities{KubeVersion: "v1.34.1"}, nil },
 		},
 	}
