@@ -258,6 +258,11 @@ type OtherPullRequest struct {
 	// +optional
 	SingleUpdate bool `json:"singleUpdate,omitempty"`
 
+	// preferred is true if a user has closed another pull request for the version, and has left this one open. It is then the fix, even
+	// if it is a group.
+	// +optional
+	Preferred bool `json:"preferred,omitempty"`
+
 	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request has a
 	// graver objection. status.pullRequest.judgments has the objection.
 	// +optional

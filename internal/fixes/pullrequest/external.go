@@ -104,14 +104,11 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	var best *candorv1alpha1.Candidate
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
-		if isGroupBesideUrgentFix(other, f.proposal(), &f.Record) {
+		c := imageupdate.VerdictOn(f.Update, other)
+		if c == nil || !f.canBeFix(c) || f.needsOwnBeside(other) {
 			continue
 		}
 
-		c := imageupdate.VerdictOn(f.Update, other)
-		if c == nil || !f.canBeFix(c) || f.Judge(other.URL).IsNoFixFor(f.Update, HoldsPlace(&f.Record)) {
-			continue
-		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number
 		switch {
 		case fix == nil, imageupdate.Supersedes(c, best):
@@ -121,6 +118,15 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 		}
 	}
 	return fix, best
+}
+
+// needsOwnBeside reports whether a pull request from Candor would be a better way to a fix than another one that sets a gain.
+func (f Facts) needsOwnBeside(other *Other) bool {
+	hasClosedDuplicate := f.mayBeDuplicate() && other.Version == f.Record.Tag
+	if hasClosedDuplicate || other.Preferred { // Candor cannot open its own again, and would have to propose a weaker version.
+		return false
+	}
+	return isGroupBesideUrgentFix(other, f.proposal(), &f.Record) || f.Judge(other.URL).IsNoFixFor(f.Update, HoldsPlace(&f.Record))
 }
 
 // isGroupBesideUrgentFix reports whether another pull request is a group, while Candor can propose a fix for an exploit. That fix must not
@@ -253,8 +259,7 @@ func ObserveExternal(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRe
 	switch {
 	case pull.State == forge.Open:
 		r.State = candorv1alpha1.PullRequestOpen
-		r.DeclinedTags = otherDeclines(r)
-		return r
+		return withoutOwnDecline(r)
 	case declinesNothing:
 		return Forget(r)
 	case pull.Commit != r.Commit && !slices.Contains(ListMentions(pull, u), r.Tag): // it has moved to another version
@@ -262,6 +267,18 @@ func ObserveExternal(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRe
 	default:
 		return ObserveEnded(u, r, pull)
 	}
+}
+
+// withoutOwnDecline ends the decline of the version that the recorded external pull request sets. If there was one, a user has chosen
+// this pull request over the closed one.
+func withoutOwnDecline(r Record) Record {
+	wasDeclined := len(otherDeclines(r)) < len(r.DeclinedTags)
+	r.DeclinedTags = otherDeclines(r)
+	r.Others = slices.Clone(r.Others)
+	if other := FindOther(r.Others, r.Number); other != nil && wasDeclined {
+		other.Preferred = true
+	}
+	return r
 }
 
 // DeclineOther records that a user has closed a pull request that was not the fix. That declines nothing if it was a duplicate.

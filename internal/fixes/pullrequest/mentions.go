@@ -144,6 +144,7 @@ func WithVersion(other Other, version, digest string, now time.Time) Other {
 	if version != other.Version || digest != other.Digest {
 		other.Version, other.Digest, other.FirstSeenTime = version, digest, metav1.NewTime(now)
 		other.Harmful = false
+		other.Preferred = false
 	}
 	return other
 }

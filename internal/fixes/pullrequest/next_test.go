@@ -268,6 +268,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a merge", "Report PullRequestMerged", ends(forge.Merged)),
 			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found),
 			when("a closed duplicate", "Link", ends(forge.Closed), found, proposes("1.0.5", "", 0)),
+			when("a closed duplicate of a group with a rejected image", "Link", ends(forge.Closed), found, proposes("1.0.5", "", 0), withDB("Rejected")),
 		},
 		"Merged": {
 			when("no proposal", "Report PullRequestMerged", unconnected, withdrawn),

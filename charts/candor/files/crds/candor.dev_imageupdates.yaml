@@ -1445,7 +1445,7 @@ spec:
                     properties:
                       cause:
                         description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
-                          Failed, HydrationFailed or RolledBack.
+                          Failed, HydrationFailed, RolledBack or NotReady.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -2742,6 +2742,11 @@ spec:
                             pull request's files. The format is internal to Candor.
                           maxLength: 64
                           type: string
+                        preferred:
+                          description: |-
+                            preferred is true if a user has closed another pull request for the version, and has left this one open. It is then the fix, even
+                            if it is a group.
+                          type: boolean
                         scanHash:
                           description: scanHash lets Candor detect that the version
                             has another verdict. The format is internal to Candor.

@@ -325,6 +325,39 @@ func TestNoWeakerPullRequestFollowsAClosedDuplicate(t *testing.T) {
 	f.Expect(f.expect(u, poll, "PullRequestDeclined")).To(ContainSubstring("user reverted"))
 }
 
+func TestAClosedDuplicateLeadsToTheUsersPullRequest(t *testing.T) {
+	for _, isExploited := range []bool{false, true} {
+		for _, isGroup := range []bool{false, true} {
+			for _, isNoticed := range []bool{false, true} {
+				t.Run(fmt.Sprintf("exploited %t, group %t, noticed %t", isExploited, isGroup, isNoticed), func(t *testing.T) {
+					f := newFixture(t)
+					best, weaker := better("1.0.5", 2), better("1.0.4", 1)
+					best.Urgency.Exploited, weaker.Urgency.Exploited = isExploited, isExploited
+					u := f.openFor(best, weaker)
+
+					changes := map[string]string{"web.yaml": webWith("1.0.5")}
+					if isGroup {
+						changes["notes.txt"] = "The update needs a new setting."
+					}
+					f.git.Open("update-web", "Update web to 1.0.5", changes)
+					if isNoticed {
+						f.expect(u, day, "PullRequestOpen")
+					}
+
+					f.git.Close(1)
+					for range 3 {
+						f.Expect(f.expect(u, day, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
+						f.judge(u, u.Status.Candidates...)
+					}
+					f.expectStates("closed", "open")
+					f.Expect(u.Status.PullRequest.DeclinedTags).To(BeEmpty())
+					f.Expect(f.countCheck(u, "PullRequestOpen").renderings).To(BeZero())
+				})
+			}
+		}
+	}
+}
+
 func TestAnExternalPullRequestEndsWithItsProof(t *testing.T) {
 	f := newFixture(t)
 	f.openExternal("1.0.5")
