@@ -91,7 +91,7 @@ func TestTheFirstSummaryIsAPlan(t *testing.T) {
 	s.Expect(s.lastText()).To(Equal(`prod: Findings in team-a: 5 open vulnerabilities (3 CRITICAL, 1 exploited)
 
 Vulnerabilities: 5 open (1 exploited, 3 critical, 4 with a fix), with 9 occurrences in 5 containers.
-Failed checks: 1 open, with 2 occurrences in 2 resources.
+Failed checks: 1 open (1 critical), with 2 occurrences in 2 resources.
 Exploited: CVE-3 in 1 workload: Deployment/search
 Scanned: 2 of 3 containers. Most common cause: ` + coverage.NeverScanned.Describe() + ` See kubectl candor coverage -n team-a.
 

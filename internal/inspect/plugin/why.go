@@ -35,6 +35,9 @@ the Finding was explained or suppressed. Each step has a reason, such as the pod
 that still runs an old image. The output also has the entries that are due
 first, up to 10 events, and the successor of a Replaced Finding.
 
+For an image, the last steps are its pull requests, their merges, and any failed
+rollout or revert, for as long as the ImageUpdate exists.
+
 A Finding that has ended starts with its outcome, and with the image that fixed
 it. If a workload also has open Findings, the ended ones are only named.
 
@@ -59,12 +62,13 @@ them.
 				}
 				now := o.clock.Now()
 				steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
+				updateSteps := triage.ListUpdateSteps(f, history.Updates, now)
 				defer printWarnings(cmd, incompleteHistory, gaps)
 				printWarnings(cmd, "some reasons may be missing. ", missing)
 				if o.output != "" {
-					return printJSON(cmd.OutOrStdout(), whyOutput{history.DueFirst(), gaps, steps, timeline, triage.EndingOf(f)})
+					return printJSON(cmd.OutOrStdout(), whyOutput{history.DueFirst(), gaps, steps, updateSteps, timeline, triage.EndingOf(f)})
 				}
-				if err := printSteps(cmd.OutOrStdout(), f, steps); err != nil {
+				if err := printSteps(cmd.OutOrStdout(), f, steps, updateSteps...); err != nil {
 					return err
 				}
 				return printTimeline(cmd.OutOrStdout(), timeline, now)
@@ -81,6 +85,7 @@ type whyOutput struct {
 	DueFirst    []string               `json:"dueFirst"`
 	HistoryGaps []string               `json:"historyGaps"`
 	Items       []triage.WhyRow        `json:"items"`
+	Updates     []triage.UpdateStep    `json:"updates"`
 	Timeline    []triage.TimelineEntry `json:"timeline"`
 	Ending      *triage.Ending         `json:"ending,omitempty"`
 }
@@ -88,15 +93,20 @@ type whyOutput struct {
 // readHistory reads the resources that explain the state of a Finding, and describes those that are missing. Few users may read the
 // cluster-scoped ones, so the steps only say what is unknown without them.
 func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*triage.History, []string, error) {
-	snapshot, err := s.newLister().read(ctx, s.clock, load.TopicExceptions)
+	topics := []load.Topic{load.TopicPolicies, load.TopicExceptions}
+	if triage.HasPackages(f) {
+		topics = append(topics, load.TopicUpdates)
+	}
+
+	snapshot, err := s.newLister().read(ctx, s.clock, topics...)
 	if err != nil {
 		return nil, nil, err
 	}
 	h := &triage.History{
-		Finding: f, Policies: snapshot.Policies.For(findings.IdentityOf(f)), Rules: snapshot.Rules.In(f.Namespace),
+		Finding: f, Policies: snapshot.Policies.For(findings.IdentityOf(f)), Rules: snapshot.Rules.In(f.Namespace), Updates: snapshot.Updates,
 		OperatingPolicy: snapshot.OperatingPolicy, LacksOperatingPolicy: snapshot.LacksOperatingPolicy, LacksPolicies: snapshot.LacksPolicies(),
 	}
-	missing := load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)
+	missing := load.SelectGaps(snapshot.Gaps, topics...)
 	check := func(kinds string, err error) {
 		if apierrors.IsForbidden(err) {
 			missing = append(missing, fmt.Sprintf("You do not have permission to list %s in namespace %s.", kinds, f.Namespace))
@@ -140,12 +150,15 @@ func printHeading(w io.Writer, f *candorv1alpha1.Finding) {
 	printLine(w, "%s: %s", label, findings.Clean(content, 1024))
 }
 
-func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) error {
+func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow, updates ...triage.UpdateStep) error {
 	printHeading(w, f)
 	fmt.Fprintln(w)
 	rows := [][]string{{"STEP", "RESULT", "REASON"}}
 	for _, s := range steps {
 		rows = append(rows, []string{s.Name, s.Result, s.Reason})
+	}
+	for _, s := range updates {
+		rows = append(rows, []string{s.Name, s.Result, strings.TrimSpace(s.Reason + " " + s.URL)})
 	}
 	return printTable(w, rows)
 }

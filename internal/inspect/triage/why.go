@@ -41,6 +41,8 @@ type History struct {
 	Rules           suppression.Rules
 	Explanation     *candorv1alpha1.Explanation
 	Events          []corev1.Event
+	// Updates is for ListUpdateSteps.
+	Updates []candorv1alpha1.ImageUpdate
 	// Others holds the Findings in the same namespace. It is needed only if Finding was replaced.
 	Others []candorv1alpha1.Finding
 	// LacksPolicies and LacksOperatingPolicy are true if those resources could not be read, so that their absence proves nothing.
@@ -61,15 +63,23 @@ const (
 	unknown = "unknown"
 )
 
-// Steps describes the Finding's current state in a fixed order of rows: Seen, the known exploits, Notified for each sink, Explained,
-// Suppressed, Due, and the latest events. Timeline has the changes to individual IDs.
+// Steps describes the Finding's current state in a fixed order of rows: Seen, the known exploits, Notified for each sink, Explained if an
+// LLM is configured, Suppressed, Due, and the latest events. Timeline has the changes to individual IDs.
 func (h *History) Steps(now time.Time) []WhyRow {
-	if h.Finding.Spec.Observed == candorv1alpha1.OutcomeReplaced { // the other steps continue in the new Finding
-		return append([]WhyRow{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
+	seen := []WhyRow{h.seenStep(now)}
+
+	switch {
+	case h.Finding.Spec.Observed == candorv1alpha1.OutcomeReplaced: // the other steps continue in the new Finding
+		return slices.Concat(seen, []WhyRow{h.replacedStep()}, h.eventSteps(now))
+	case h.Finding.Status.FirstSeenTime.IsZero(): // the other steps would take the missing status for a result
+		return seen
 	}
-	return slices.Concat(
-		[]WhyRow{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(now), []WhyRow{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
-	)
+
+	steps := slices.Concat(seen, []WhyRow{h.exploitedStep()}, h.notifiedSteps(now))
+	if h.findCondition(candorv1alpha1.ConditionExplained) != nil { // Candor sets it only if an LLM is configured.
+		steps = append(steps, h.explainedStep())
+	}
+	return slices.Concat(steps, []WhyRow{h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now))
 }
 
 func (h *History) seenStep(now time.Time) WhyRow {
@@ -125,6 +135,16 @@ func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy,
 	}
 }
 
+// receiptRows is for a user who cannot read the ClusterSignalPolicies that select the Finding.
+var receiptRows = map[notify.Receipt]struct{ result, reason string }{
+	notify.Received:        {yes, "A sink has been notified of all relevant changes."},
+	notify.ReceivedEarlier: {yes, "A sink has been notified of the problem. The Finding records no message about its latest change."},
+	notify.Deferred:        {unknown, "The problem was not urgent enough for a message of its own, so Candor left it to a sink's daily message."},
+	notify.Unconfirmed:     {no, "A message is due, but its sink has not accepted it yet."},
+	notify.NoReceipt: {unknown, "Candor has sent no message about a change to this Finding. " +
+		"Only users who can read the policy see whether a first summary or an alert included it."},
+}
+
 // notifiedSteps reads no log of messages. DescribeDelivery applies the notifier's rules to the Finding and to the sink's recorded status.
 func (h *History) notifiedSteps(now time.Time) []WhyRow {
 	var steps []WhyRow
@@ -145,9 +165,9 @@ func (h *History) notifiedSteps(now time.Time) []WhyRow {
 			steps = append(steps, WhyRow{"Notified", result, fmt.Sprintf("%s/%s: %s", name, sink.Name, reason)})
 		}
 	}
-	for _, name := range policy.UnreadClusterNames(h.Policies, h.Finding) {
-		reason := fmt.Sprintf("ClusterSignalPolicy %s selects this Finding. You do not have permission to read the policy.", name)
-		steps = append(steps, WhyRow{"Notified", unknown, reason})
+	if names := policy.UnreadClusterNames(h.Policies, h.Finding); len(names) > 0 {
+		row := receiptRows[notify.FindClusterReceipt(h.Finding, h.Policies)]
+		steps = append(steps, WhyRow{"Notified", row.result, "ClusterSignalPolicy " + strings.Join(names, " or ") + ": " + row.reason})
 	}
 
 	switch {
@@ -162,12 +182,9 @@ func (h *History) notifiedSteps(now time.Time) []WhyRow {
 	}
 }
 
+// explainedStep needs the Explained condition.
 func (h *History) explainedStep() WhyRow {
 	explained := h.findCondition(candorv1alpha1.ConditionExplained)
-	// Candor sets the condition only if an LLM is configured.
-	if explained == nil {
-		return WhyRow{"Explained", no, "No LLM is configured. Set spec.model in the OperatingPolicy."}
-	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
 		if text := passage.Of(h.Finding); text != "" {

@@ -82,7 +82,6 @@ func TestEachStepHasAReason(t *testing.T) {
 		"without a readable policy": {history: History{LacksPolicies: true}, step: "Notified", result: unknown},
 		"without a policy":          {step: "Notified", result: no},
 		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, step: "Notified", result: no},
-		"without a model":           {step: "Explained", result: no},
 		"with an exhausted budget": {
 			changes: []findingOption{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},
 			step: "Explained", result: no,
@@ -104,6 +103,20 @@ func TestEachStepHasAReason(t *testing.T) {
 				HaveField("Name", test.step), HaveField("Result", test.result), HaveField("Reason", golden.Message(t)),
 			)))
 		})
+	}
+}
+
+func TestARowThatWouldSayNothingIsOmitted(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect((&History{Finding: webFinding()}).Steps(noon)).NotTo(ContainElement(HaveField("Name", "Explained")), "without an LLM")
+	g.Expect((&History{Finding: webFinding(withStatus("firstSeenTime: null"))}).Steps(noon)).To(HaveExactElements(HaveField("Name", "Seen")))
+}
+
+func TestATeamMemberLearnsWhetherTheClustersPolicyHasNotifiedAnyone(t *testing.T) {
+	for states, want := range map[string]string{"{a1: HIGH/0}": yes, "{a1: ''}": no, "{}": unknown} {
+		h := History{Finding: webFinding(withStatus("clusterPolicies: [platform], notifiedStates: " + states))}
+		NewWithT(t).Expect(h.notifiedSteps(noon)).To(HaveExactElements(
+			And(HaveField("Result", want), HaveField("Reason", HavePrefix("ClusterSignalPolicy platform: ")))), states)
 	}
 }
 

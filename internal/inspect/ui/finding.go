@@ -28,9 +28,10 @@ const (
 
 type findingPage struct {
 	problemRow
-	Finding  *candorv1alpha1.Finding
-	ScanTime time.Time
-	Steps    []triage.WhyRow
+	Finding     *candorv1alpha1.Finding
+	ScanTime    time.Time
+	Steps       []triage.WhyRow
+	UpdateSteps []triage.UpdateStep
 	// Timeline starts with the latest change.
 	Timeline              []timelineRow
 	Plan                  plan
@@ -133,6 +134,7 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 		history.Others = slices.DeleteFunc(slices.Clone(x.Findings), func(other candorv1alpha1.Finding) bool { return other.Namespace != f.Namespace })
 	}
 	p.Steps = history.Steps(v.Now)
+	p.UpdateSteps = triage.ListUpdateSteps(f, x.Updates, v.Now)
 	for _, e := range slices.Backward(triage.Timeline(f)) {
 		named := min(len(e.IDs), maxTimelineIDs)
 		p.Timeline = append(p.Timeline, timelineRow{e, e.IDs[:named], len(e.IDs) - named})

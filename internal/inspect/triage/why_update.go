@@ -1,0 +1,120 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// UpdateStep is a row about an update of a Finding's image. Its Result is "yes" if Candor has not recorded the time.
+type UpdateStep struct {
+	WhyRow
+	// URL is the address of the pull request that the row is about. It can be empty.
+	URL string `json:"url,omitempty"`
+}
+
+// happening is something that has happened to an update of a Finding's image. Its time is zero if Candor has not recorded one.
+type happening struct {
+	time            time.Time
+	name, text, url string
+}
+
+// pullRequestRows has the name of the row for each state of a pull request, and its text, which takes the version.
+var pullRequestRows = map[candorv1alpha1.PullRequestState]struct{ name, format string }{
+	candorv1alpha1.PullRequestOpen:     {"Proposed", "A pull request proposed %s."},
+	candorv1alpha1.PullRequestMerged:   {"Merged", "The pull request for %s was merged."},
+	candorv1alpha1.PullRequestReverted: {"Reverted", "A user reverted the pull request for %s."},
+	candorv1alpha1.PullRequestDeclined: {"Declined", "A user closed the pull request for %s."},
+	candorv1alpha1.PullRequestClosed:   {"Closed", "Candor closed the pull request for %s, because it was obsolete."},
+}
+
+// ListUpdateSteps returns the pull requests, rollouts and rollbacks of f's container, oldest first. Only the rollbacks outlast the
+// ImageUpdate. updates can include those of other Findings.
+func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpdate, now time.Time) []UpdateStep {
+	var all []happening
+	for i := range updates {
+		if u := &updates[i]; isUpdateOf(u, f) {
+			all = slices.Concat(all, listPullRequests(u), listRollouts(u, f))
+		}
+	}
+
+	for _, r := range f.Spec.Tracking.Rollbacks {
+		workload := f.Spec.Source.Kind + "/" + f.Spec.Source.Name
+		text := imageupdate.DescribeRollback(&candorv1alpha1.WorkloadRollback{Workload: workload, Rollback: r})
+		all = append(all, happening{time: r.Time.Time, name: "Rolled back", text: text + "."})
+	}
+	slices.SortStableFunc(all, func(a, b happening) int { return a.time.Compare(b.time) })
+
+	steps := []UpdateStep{}
+	for _, e := range all {
+		result := yes
+		if !e.time.IsZero() {
+			result = FormatAge(e.time, now)
+		}
+		steps = append(steps, UpdateStep{WhyRow{e.name, result, e.text}, e.url})
+	}
+	return steps
+}
+
+// isUpdateOf also reads the rollouts, because the spec loses a container once that runs another image.
+func isUpdateOf(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) bool {
+	isListed := slices.ContainsFunc(u.Spec.Containers, func(c candorv1alpha1.AffectedContainer) bool { return c.Finding == f.Name })
+	wasListed := slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool { return r.Container.Finding == f.Name })
+	hasContainer := isListed || wasListed
+	return hasContainer && u.Namespace == f.Namespace
+}
+
+// listPullRequests returns u's history, and the states that it lacks: the declines that u has inherited, and those from before an upgrade.
+func listPullRequests(u *candorv1alpha1.ImageUpdate) []happening {
+	events := slices.Clone(u.Status.PullRequestHistory)
+	addUndated := func(state candorv1alpha1.PullRequestState, url, version string) {
+		isSame := func(e candorv1alpha1.PullRequestEvent) bool { return e.State == state && e.URL == url }
+		if url != "" && !slices.ContainsFunc(events, isSame) {
+			events = append(events, candorv1alpha1.PullRequestEvent{State: state, URL: url, Version: version})
+		}
+	}
+
+	pr := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{})
+	for _, d := range pr.DeclinedPullRequests {
+		state := candorv1alpha1.PullRequestDeclined
+		if d.Reverted {
+			state = candorv1alpha1.PullRequestReverted
+		}
+		addUndated(state, d.URL, d.Version)
+	}
+	addUndated(pr.State, pr.URL, pr.Tag)
+
+	var list []happening
+	for _, e := range events {
+		if row, isKnown := pullRequestRows[e.State]; isKnown {
+			list = append(list, happening{e.Time.Time, row.name, fmt.Sprintf(row.format, e.Version), e.URL})
+		}
+	}
+	return list
+}
+
+func listRollouts(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) []happening {
+	var list []happening
+	add := func(t metav1.Time, name, text string) {
+		if !t.IsZero() {
+			list = append(list, happening{time: t.Time, name: name, text: text})
+		}
+	}
+
+	for _, r := range u.Status.Rollouts {
+		if r.Container.Finding == f.Name {
+			add(r.FailureTime, "Failed", fmt.Sprintf("The rollout of %s failed (%s).", r.Version(), r.Cause))
+			add(r.ReadyTime, "Deployed", fmt.Sprintf("All Pods were ready with %s.", r.Version()))
+		}
+	}
+	return list
+}
