@@ -76,7 +76,7 @@ type Options struct {
 
 	// ClusterResourceNamespace stores the Findings about cluster-scoped resources and the Secrets of ClusterSignalPolicies.
 	ClusterResourceNamespace string
-	// EvidenceGrace is how long a Finding can go without a report before the Finding is marked Stale.
+	// EvidenceGrace is how long a Finding can go without a report or a Pod with its image before it is marked Stale.
 	EvidenceGrace time.Duration
 	// FindingRetention is how long Findings are kept once they are no longer open. If it is zero, Findings are kept indefinitely.
 	FindingRetention time.Duration
@@ -239,7 +239,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no events are recorded on the pod.")
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Enable HTTP/2 for the metrics server.")
-	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before the Finding is marked Stale, and a container before it gets a coverage Finding. Must be between 0 and 24h.")
+	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report or a Pod with its image before it is marked Stale, and a container without a report before it gets a coverage Finding. Must be between 0 and 24h.")
 	fs.DurationVar(&o.FindingRetention, "finding-retention", history.DefaultRetention,
 		"How long to keep Findings that are no longer open. The default is 125 days. A longer period also applies to the fixed entries of "+
 			"open Findings. The minimum is 1m. Set to 0 to keep both indefinitely.")

@@ -170,6 +170,8 @@ type Report struct {
 	Artifact candorv1alpha1.Artifact
 	// DataSource is set if the tool has several sources of vulnerabilities. Reports from different ones cannot be compared.
 	DataSource string `json:",omitzero"`
+	// CheckSet identifies the checks that the tool has run, if it reports only those that fail.
+	CheckSet string `json:",omitzero"`
 	// IsClusterLocal is true if a scanner that serves several clusters has pulled the image from within this one.
 	IsClusterLocal bool `json:",omitzero"`
 	// IsStoredByName is true if the scanner keeps a separate scan for each name of a digest, instead of one for the digest.
@@ -242,6 +244,8 @@ type Entry struct {
 	EPSSPercentile uint8
 	// IsEvent is true if the entry describes something that happened, such as a Falco event. The absence of an event proves nothing.
 	IsEvent bool
+	// IsUnlisted is true if the entry was restored from a Finding's history. Its package and versions can be Unnamed.
+	IsUnlisted bool
 	// IsError is true if the rule could not be evaluated. Rank is then Unknown, and no policy selects the entry.
 	IsError bool
 	// IsScored is true if Rank comes from a score, because the scanner gave no severity. It is in no digest.

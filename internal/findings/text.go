@@ -12,6 +12,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 )
 
+// Unnamed stands for a package or a version that exists, but whose name was not stored.
+const Unnamed = "?"
+
 // Maximum lengths of a resource's kind and name, in bytes.
 const (
 	MaxKind = 63

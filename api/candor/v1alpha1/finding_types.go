@@ -198,6 +198,19 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=32768
 	InstalledPackages string `json:"installedPackages,omitempty"`
 
+	// system describes the operating system in which vulnerable packages were last reported.
+	// +optional
+	System ScannedSystem `json:"system,omitzero"`
+
+	// checkSet identifies the checks that the scanner ran when it last reported the failures, if its reports name them.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CheckSet string `json:"checkSet,omitempty"`
+
+	// unscanned is true if the Finding has no current report, and stays open because a pod runs the image.
+	// +optional
+	Unscanned bool `json:"unscanned,omitempty"`
+
 	// ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
 	// the same resource. The format is internal to Candor.
 	// +optional
@@ -254,6 +267,24 @@ type Tracking struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	Rollbacks []Rollback `json:"rollbacks,omitempty"`
+}
+
+// ScannedSystem is an image's operating system, as a scan has found it.
+type ScannedSystem struct {
+	// family is the name of the distribution, such as "debian".
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	Family string `json:"family,omitempty"`
+
+	// major is the release up to its first dot, such as "12".
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Major string `json:"major,omitempty"`
+
+	// unfixed is true if a vulnerability in one of the system's packages had no fixed version.
+	// +optional
+	Unfixed bool `json:"unfixed,omitempty"`
 }
 
 // TrackedImage is an Artifact that OpenShift's console does not show. Operator SDK generates no descriptors for an alias.

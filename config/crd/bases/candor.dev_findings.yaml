@@ -1224,6 +1224,11 @@ spec:
                 description: tracking holds the facts that Candor needs to interpret
                   later reports. This field is internal to Candor.
                 properties:
+                  checkSet:
+                    description: checkSet identifies the checks that the scanner ran
+                      when it last reported the failures, if its reports name them.
+                    maxLength: 64
+                    type: string
                   digests:
                     description: digests lists the images in which the entries were
                       last reported. This field is unset if that is only evidence.artifact.
@@ -1429,12 +1434,38 @@ spec:
                       Candor.
                     maxLength: 8192
                     type: string
+                  system:
+                    description: system describes the operating system in which vulnerable
+                      packages were last reported.
+                    properties:
+                      family:
+                        description: family is the name of the distribution, such
+                          as "debian".
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      major:
+                        description: major is the release up to its first dot, such
+                          as "12".
+                        maxLength: 256
+                        type: string
+                      unfixed:
+                        description: unfixed is true if a vulnerability in one of
+                          the system's packages had no fixed version.
+                        type: boolean
+                    required:
+                    - family
+                    type: object
                   unfixedRules:
                     description: unfixedRules records the rules that were closed without
                       a fix, so that a later pass fixes them. The format is internal
                       to Candor.
                     maxLength: 8192
                     type: string
+                  unscanned:
+                    description: unscanned is true if the Finding has no current report,
+                      and stays open because a pod runs the image.
+                    type: boolean
                 type: object
               upgradePlan:
                 description: |-

@@ -14,6 +14,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -60,8 +61,9 @@ var descriptions = map[Cause]string{
 	ImageNotScanned: "RHACS has not scanned the image. Check that it has an integration for the registry, and can pull the image.",
 	ScanIncomplete: "RHACS has no vulnerability data for the image's operating system, or for one of its languages. " +
 		"Use a base image that it supports.",
-	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
-	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
+	ReportInvalid: "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
+	OtherImage: "A pod runs another image than the scanned one. If a rollout is unfinished, complete or revert it. " +
+		"Otherwise, deploy the image by digest.",
 	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running, and can still pull the image.",
 	UnsupportedOS: "The scanner cannot check the packages of the image's operating system. " +
 		"Use an image with a system that it supports, or follow the publisher's advisories and suppress this Finding.",
@@ -119,6 +121,8 @@ type Container struct {
 	Container string `json:"container"`
 	// Image is the image of a pod that has the Cause.
 	Image string `json:"image"`
+	// Digest is the digest that this pod runs, if the container is injected. A scan of the tag can report another one.
+	Digest string `json:"digest,omitempty"`
 	// Cause is empty if the container is covered in all pods.
 	Cause Cause `json:"cause,omitempty"`
 	// Since is the creation time of the oldest pod that has the Cause.
@@ -132,6 +136,14 @@ type Container struct {
 // Identity returns the identity of a provider's Finding about the container.
 func (c Container) Identity(provider string) findings.Identity {
 	return findings.Identity{Provider: provider, Namespace: c.Namespace, Kind: c.Kind, Name: c.Name, Container: c.Container}
+}
+
+// ImageToScan returns the name under which a scan of the image covers the container.
+func (c Container) ImageToScan() string {
+	if c.Digest == "" || strings.Contains(c.Image, "@") {
+		return c.Image
+	}
+	return c.Image + "@" + c.Digest
 }
 
 // Cluster gives a Checker access to workloads and reports.
@@ -187,6 +199,9 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 				return err
 			}
 			c.addSharedReports(pod, &container)
+			if container.Cause == Injected {
+				container.Digest = reader.RunningDigest(pod, spec.Name)
+			}
 			c.keepWorst(container)
 		}
 	}
@@ -292,7 +307,11 @@ func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod 
 		if gap.IsUnscanned || isRevisionUnreported || isPlanned(pod) {
 			return NeverScanned
 		}
-		return OtherImage
+		// A node keeps its first digest for an image, even if the tag has since moved to another index with the same image.
+		isPulledWithScan := func(image reader.RunningImage) bool { return image.IsPulledWithScan }
+		if !slices.ContainsFunc(view.RunningImages(reader.StartedContainers([]corev1.Pod{*pod})), isPulledWithScan) {
+			return OtherImage
+		}
 	}
 	return c.rate(prefer(view.Reports(), func(r findings.Report) bool { return digest != "" && r.Artifact.Digest == digest }), pod)
 }

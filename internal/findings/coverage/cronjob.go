@@ -16,6 +16,11 @@ import (
 
 const cronJobKind = "CronJob"
 
+// IsStandIn reports whether a CronJob exists only to have an injected image scanned.
+func IsStandIn(cronJob metav1.Object) bool {
+	return cronJob.GetLabels()["app.kubernetes.io/component"] == "injected-image"
+}
+
 // PlannedPods returns the pod that each CronJob is going to start, for Checker.Add. A suspended or deleted CronJob has none.
 func PlannedPods(cronJobs ...batchv1.CronJob) []corev1.Pod {
 	var pods []corev1.Pod

@@ -47,6 +47,8 @@ type fakeCluster struct {
 	pods        map[string]corev1.Pod
 	deployments int
 	pullPolicy  corev1.PullPolicy
+	// runtime is the prefix of the Pods' container IDs. injected is the digest that other workloads run, if this one stands for it.
+	runtime, injected string
 	// results holds the reports of a scan that has one for each check.
 	results []findings.Report
 
@@ -219,6 +221,11 @@ func (c *fakeCluster) StartedContainers(maxAge time.Duration) ([]reader.StartedC
 	c.lookups++
 	c.podReads = append(c.podReads, maxAge)
 	return reader.StartedContainers(slices.Collect(maps.Values(c.pods))), nil
+}
+
+func (c *fakeCluster) IsInjected(digests []string) (bool, error) {
+	c.lookups++
+	return slices.Contains(digests, c.injected), nil
 }
 
 func (c *fakeCluster) WorkloadState() (reader.WorkloadState, error) { return c.state, nil }

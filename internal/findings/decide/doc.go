@@ -12,9 +12,12 @@
 //     the history with every rebuild.
 //   - An entry that disappears from the same package version is not fixed either. The history has no packages, so
 //     spec.tracking.installedPackages holds four characters for each entry.
+//   - An entry that the scanner may no longer see is not fixed. checks.go and system.go have those rules.
 //   - Resolved lasts only as long as its proof. A rollback looks like a clean rollout until the scanner reports, so a Finding records its
 //     affected images and replaced revisions. Only the last affected image makes the Finding recur without a report, because the stored
 //     entries describe no other image.
+//
+// A missing report closes nothing. While a Pod runs the image, the Finding stays open with the rules in last_known.go.
 //
 // Next also records rollbacks, whatever they do to the entries. rollbacks.go has those rules.
 //

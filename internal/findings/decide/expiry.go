@@ -27,19 +27,27 @@ func (in *Input) isExpired() bool {
 	return !expiry.IsZero() && !in.Now.Before(expiry)
 }
 
-// doubtExpired makes a Finding stale if its report has expired for the grace period, as if the report were missing. The scanner deletes its
-// own reports, so they stay if it stops. The entries remain the best knowledge, and a fix remains proven.
+// doubtExpired treats a report that has expired for the grace period as missing: the Finding is stale unless a Pod runs its image. The
+// scanner deletes its own reports, so they stay if it stops. The entries remain the best knowledge, and a fix remains proven.
 func (s *step) doubtExpired(v verdict) verdict {
 	if v.outcome != candorv1alpha1.OutcomeStillPresent || !s.isExpired() {
 		return v
 	}
 	v.isUnproven = true
 	isStale := s.isPending() && s.observed() == candorv1alpha1.OutcomeStale // the grace period starts over after a restart
-	if isStale || s.isGraceOver() {
+	isOverdue := isStale || s.isGraceOver()
+	switch {
+	case !isOverdue && !s.spec.Tracking.Unscanned:
+		return v
+	case s.runsReportedImage():
+		v.isUnscanned = true
+	case !isOverdue: // The last Pod has just ended.
+		return wait
+	default:
 		v.outcome = candorv1alpha1.OutcomeStale
-		v.reason = fmt.Sprintf("The report from %s has expired and was not replaced. Check that the scanner is running.",
-			s.Latest.Updated.UTC().Format(time.DateOnly))
 	}
+	v.reason = fmt.Sprintf("The report from %s has expired and was not replaced. Check that the scanner is running.",
+		s.Latest.Updated.UTC().Format(time.DateOnly))
 	return v
 }
 

@@ -153,6 +153,17 @@ func (s *step) listEarlierDigests(next *candorv1alpha1.FindingSpec) []string {
 
 // ReturningDigests returns the images that change the outcome of an ended Finding as soon as a Pod runs one of them.
 func ReturningDigests(spec *candorv1alpha1.FindingSpec) []string {
+	digests := listAffectedDigests(spec)
+	for _, image := range spec.Tracking.ImageIDs {
+		if image.ID != image.ScannedDigest && slices.Contains(digests, image.ScannedDigest) {
+			digests = append(digests, image.ID)
+		}
+	}
+	return digests
+}
+
+// listAffectedDigests is like ReturningDigests, but has only the scanner's digests.
+func listAffectedDigests(spec *candorv1alpha1.FindingSpec) []string {
 	switch {
 	case spec.Observed == candorv1alpha1.OutcomeResolved:
 		return withoutEmpty(append([]string{spec.ReplacedDigest}, spec.EarlierDigests...))

@@ -60,6 +60,8 @@ type Lookup interface {
 	VisitPods(visit func([]corev1.Pod)) error
 	// StartedContainers returns the containers that may belong to the workload, as they were at some time within maxAge.
 	StartedContainers(maxAge time.Duration) ([]reader.StartedContainer, error)
+	// IsInjected reports whether the workload stands for injected containers, and a Pod in any namespace runs one of the digests.
+	IsInjected(digests []string) (bool, error)
 	// WorkloadState returns whether the workload exists.
 	WorkloadState() (reader.WorkloadState, error)
 }
@@ -90,6 +92,8 @@ type step struct {
 	selected findings.Evidence
 	// gap is the View's gap, or the one that the Pods have shown.
 	gap *reader.Gap
+	// hasUnknownBuild is true if that gap is the result of findUnknownBuild.
+	hasUnknownBuild bool
 	// podsByDigest maps each image that the container runs to one of its Pods. It is nil until the Pods are checked.
 	podsByDigest map[string]string
 	// running is nil until the Pods are read. Use runningImages.

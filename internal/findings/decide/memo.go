@@ -80,12 +80,15 @@ func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte,
 		Content              findings.Content
 		Artifact             candorv1alpha1.Artifact
 		EndOfLifeOS, Summary string
+		OSFamily, OSMajor    string
+		CheckSet             string
 		Filter               policy.Filter
 		Rules                []rule
 		Spec                 candorv1alpha1.FindingSpec
 		HistoryDigest        string
 	}{
-		in.Report.Content, in.Report.Artifact, in.Report.EndOfLifeOS, in.Report.Summary, in.Filter, nil, current.Spec, current.Spec.History.Digest,
+		in.Report.Content, in.Report.Artifact, in.Report.EndOfLifeOS, in.Report.Summary, in.Report.OSFamily, in.Report.OSMajor, in.Report.CheckSet,
+		in.Filter, nil, current.Spec, current.Spec.History.Digest,
 	}
 	inputs.Spec.Source = candorv1alpha1.Source{Provider: in.ID.Provider, Container: in.ID.Container}
 	inputs.Spec.History, inputs.Spec.Tracking.InheritedFrom = nil, ""

@@ -24,8 +24,8 @@ const RolloutTime = 10 * time.Minute
 // changes nothing while the old revision runs. A gap is a reason why the reports may lack entries, such as a revision without a report or a
 // Pod with an unscanned image. During a gap, IDs are added and none is closed. Without one, outcomeOfID decides for each ID.
 //
-// A Finding is Stale with open IDs if proof is missing for the grace period (Input.Grace), and with closed IDs if they have left an
-// unchanged package or have no result. If an ended Finding becomes StillPresent here, its status says Recurred.
+// A Finding is Stale with open IDs if proof is missing for the grace period (Input.Grace) and no Pod runs its image. It is Stale with closed
+// IDs if they have left an unchanged package or have no result. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
 	result, err := s.followImages(s.apply(s.noteOutdatedScan(s.doubtExpired(s.judge()))))
@@ -54,6 +54,8 @@ type verdict struct {
 	outcome candorv1alpha1.Outcome
 	reason  string
 	entries findings.Evidence
+	// unlisted holds the vulnerabilities that stay open, although neither the reports nor the evidence have their entries.
+	unlisted []findings.Entry
 	// closeAs returns the outcome of an open ID that is not among the entries. If closeAs is nil, all IDs stay open.
 	closeAs func(id string) candorv1alpha1.Outcome
 	// fixed lists the IDs that were closed without a fix, and are now proven to be fixed.
@@ -62,6 +64,9 @@ type verdict struct {
 	end candorv1alpha1.EndReason
 	// isUnproven is true if the reports neither confirm nor refute some IDs. The grace period then runs.
 	isUnproven bool
+	// isUnscanned is true if a Pod keeps the Finding open in place of an overdue report. The grace period then starts again, so that the
+	// Finding is not stale while that Pod is being replaced.
+	isUnscanned bool
 	// recheck is the time after which the verdict can change although its inputs do not, or zero.
 	recheck time.Duration
 }
@@ -122,9 +127,11 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 		return candorv1alpha1.OutcomeOutOfPolicy
 	case s.isExcepted(id), s.successorOf(id) != "": // the risk was accepted, or the policy fails in another form
 		return candorv1alpha1.OutcomeOutOfPolicy
+	case s.hasOtherChecks(): // the scanner may no longer run the check
+		return candorv1alpha1.OutcomeStale
 	case s.keepsAnyPackage(id): // nothing was fixed, the scanner has changed its result
 		return candorv1alpha1.OutcomeStale
-	case !s.couldBeReported(id): // the scanner skips the packages of the new operating system
+	case !s.couldBeReported(id): // the scanner may not have read the packages of the new operating system
 		return candorv1alpha1.OutcomeStale
 	default: // another image was scanned and runs everywhere, or a check passes
 		return candorv1alpha1.OutcomeResolved
@@ -134,6 +141,9 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 // judgeReports compares a Finding that has not ended with the reports.
 func (s *step) judgeReports() verdict {
 	s.checkPodsIfImagesDiffer()
+	if s.gap == nil {
+		s.gap = s.findOldSidecars()
+	}
 	if s.isConfirmed() { // the reports have exactly the Finding's entries
 		return s.takeEntries()
 	}
@@ -143,6 +153,8 @@ func (s *step) judgeReports() verdict {
 		return s.judgeCompleteReports()
 	case gap.IsStillRunning: // such as the old revision next to a canary, after the scanner has deleted its report
 		return s.addOnly(gap)
+	case s.isProofOverdue() && s.runsReportedImage(): // such as after a rollback to a revision that the scanner fails on
+		return s.addOnly(&reader.Gap{Message: gap.Message, IsStillRunning: true})
 	case !s.isGraceOver():
 		return s.addOnly(gap)
 	case !s.hasSelectedEntries():
@@ -220,12 +232,17 @@ func (s *step) explainStaleID(id string) string {
 	switch {
 	case s.lacksResult(id):
 		return s.explainMissingResult(id)
+	case s.hasOtherChecks():
+		return "The scanner no longer reports the failures, but its set of checks has changed. Check that it still runs the built-in checks."
 	case s.Type.Class == findings.ClassSecret:
 		return "The scanner no longer reports the secrets, but the image is unchanged. Check which files and rules the scanner skips."
 	case s.areImagesUnchanged():
 		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
 	case s.hasUnsupportedOS():
 		return s.explainUnsupportedOS()
+	case !s.couldBeReported(id):
+		return "The scanner lists no vulnerability in the system packages of the new image, and may not have checked them. " +
+			"Check that the image has its package database, and that the scanner has data for its release."
 	default:
 		return "The scanner no longer reports a vulnerability, but its package is unchanged. Check the scanner's log and database."
 	}
@@ -244,8 +261,9 @@ func (s *step) change(entries findings.Evidence, closeAs func(string) candorv1al
 
 // addOnly adds the selected entries to the Finding's, and closes no ID.
 func (s *step) addOnly(gap *reader.Gap) verdict {
-	isKnownToRun := gap.IsStillRunning && s.observed() == candorv1alpha1.OutcomeStale && s.hasOpenIDs()
-	if !s.hasSelectedEntries() && !isKnownToRun && s.observed() != candorv1alpha1.OutcomeStillPresent {
+	isOpen := s.hasSelectedEntries() || s.observed() == candorv1alpha1.OutcomeStillPresent
+	isKnownToRun := gap.IsStillRunning && s.hasLastKnownIDs()
+	if !isOpen && !isKnownToRun {
 		return wait
 	}
 	merged := s.mergeWithListedEntries()
@@ -256,6 +274,7 @@ func (s *step) addOnly(gap *reader.Gap) verdict {
 	if s.isNarrowed() || s.addsEntries() {
 		v = s.change(merged, nil)
 	}
+	v.unlisted = s.unlistedEntries(merged.Entries)
 	v.isUnproven = true
 	v.reason = s.explain(gap, v)
 	return v
@@ -269,13 +288,20 @@ func (s *step) judgeWithoutReport(workload presence) verdict {
 	}
 
 	v := wait
-	if s.isGraceOver() && s.observed() != candorv1alpha1.OutcomeStale {
+	switch untilPods := RolloutTime - s.UnprovenFor; {
+	case untilPods > 0 && !s.isProofOverdue() && s.isAboutImage(): // An ordinary rescan is not worth a request.
+		v.recheck = untilPods
+	case s.runsReportedImage():
+		v = s.keepOpen()
+	case s.isGraceOver() && !s.hasOpenIDs() && s.hasLastKnownIDs(): // A policy has returned, and finds the IDs as they were without it.
+		v = s.keepLastKnown(candorv1alpha1.OutcomeStale)
+	case s.isGraceOver() && s.observed() != candorv1alpha1.OutcomeStale:
 		v = stale("")
 	}
 
-	v.recheck = workload.untilCheck()
+	v.recheck = cmp.Or(workload.untilCheck(), v.recheck)
 	if s.Type.Scan != nil && s.Report == nil {
-		v.recheck = cmp.Or(v.recheck, scanRecheck)
+		v.recheck = cmp.Or(workload.untilCheck(), scanRecheck)
 	}
 	return v
 }

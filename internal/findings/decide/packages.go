@@ -160,7 +160,7 @@ func (s *step) explainUnsupportedOS() string {
 
 // couldBeReported reports whether the scanner reads the kind of packages that had the ID.
 func (s *step) couldBeReported(id string) bool {
-	if !s.hasUnsupportedOS() {
+	if !s.hasUnsupportedOS() && !s.mayHideSystem() {
 		return true
 	}
 	packages := s.formerPackagesOf(id)

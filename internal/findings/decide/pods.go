@@ -42,7 +42,12 @@ func (s *step) checkPods(isProofNeeded bool) {
 	}
 
 	named, earlier := s.spec.Evidence.Artifact, s.EarlierImages(s.spec)
+	hasReadyPod, hasUnreadyPod := false, false
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
+		ready, unready := s.CountReady(pods)
+		hasReadyPod = hasReadyPod || ready > 0
+		hasUnreadyPod = hasUnreadyPod || unready > 0
+
 		s.AddRunningPods(s.podsByDigest, pods)
 		started := reader.StartedContainers(pods)
 		s.containers = append(s.containers, started...)
@@ -55,9 +60,23 @@ func (s *step) checkPods(isProofNeeded bool) {
 			s.gap = gap
 		}
 	}))
-	if s.gap == nil && s.isRebuilt() {
+	if s.gap == nil {
 		s.gap = s.findUnknownBuild()
+		s.hasUnknownBuild = s.gap != nil
 	}
+
+	// An image that does not work fixes nothing, and is likely to be taken back. This gap must therefore not expire.
+	if s.gap == nil && hasUnreadyPod && !hasReadyPod && s.awaitsFix() {
+		s.gap = &reader.Gap{IsStillRunning: true, Message: "No Pod with the new image is ready. If the Pods keep failing, revert the change."}
+	}
+}
+
+// awaitsFix reports whether the reports about another image could close some of the Finding's vulnerabilities.
+func (s *step) awaitsFix() bool {
+	if !s.isAboutImage() || !s.isPending() || !s.hasUsableReport() {
+		return false
+	}
+	return !s.isConfirmed() && !s.areImagesUnchanged()
 }
 
 // checkPodsIfImagesDiffer checks the Pods if the Finding could lose IDs, or name an image that does not run yet.
@@ -96,7 +115,17 @@ func (s *step) findUnscannedPod(digest string) string {
 	if digest == "" || s.HasScanned(digest) {
 		return ""
 	}
-	return s.podsByDigest[digest]
+	if pod := s.podsByDigest[digest]; pod != "" {
+		return pod
+	}
+
+	for _, c := range s.SelectContainers(s.containers) { // The nodes can know the image by another digest.
+		isRecorded := slices.Contains(s.spec.Tracking.ImageIDs, candorv1alpha1.ImageID{ID: c.ImageID, ScannedDigest: digest})
+		if isRecorded && c.MayRun(s.spec.Evidence.Artifact) && !s.HasScanned(c.ImageID) {
+			return c.Pod
+		}
+	}
+	return ""
 }
 
 // findReplacedRevision returns a revision from before the resolution that has replicas but no report.

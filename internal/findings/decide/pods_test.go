@@ -84,8 +84,8 @@ func TestContainerOfACustomResourceHasNoReport(t *testing.T) {
 		hasContainer bool
 		want         string
 	}{
-		"ends if no Pod has the container":    {false, "WorkloadGone"},
-		"is stale if a Pod has the container": {true, "Stale"},
+		"ends if no Pod has the container":      {false, "WorkloadGone"},
+		"stays open if a Pod has the container": {true, "StillPresent CVE-1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newPodSet(t)

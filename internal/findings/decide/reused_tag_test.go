@@ -22,6 +22,8 @@ import (
 type platform struct {
 	// suffixes holds what each node adds to the digest that the scanner reports.
 	suffixes [3]string
+	// isCRIO is true if the nodes add their suffix only to the digests of some builds.
+	isCRIO bool
 	// keepsImages is true if a node pulls a tag only if it has no copy.
 	keepsImages bool
 	// scansNodes is true if the scanner reads a running container's files, if there is one, and reports no digest.
@@ -47,7 +49,12 @@ func (r *reusedTag) startPod(node int) {
 	}
 	r.running[node] = r.copies[node]
 	r.log = append(r.log, fmt.Sprintf("node %d starts build %d", node, r.running[node]))
-	r.runPod(node, fmt.Sprint(r.running[node], r.suffixes[node]))
+
+	suffix := r.suffixes[node]
+	if r.isCRIO && r.running[node]%2 == 0 {
+		suffix = ""
+	}
+	r.runPod(node, fmt.Sprint(r.running[node], suffix))
 }
 
 // scanTag reports on the tag. A scanner with a broken database finds nothing.
@@ -120,7 +127,9 @@ func TestNoIDIsFixedWhileItRunsUnderAReusedTag(t *testing.T) {
 		"the scanner's digests and old copies":      {keepsImages: true},
 		"a digest for each platform":                {suffixes: mixed},
 		"a digest for each platform and old copies": {suffixes: mixed, keepsImages: true},
-		"no digests": {scansNodes: true},
+		"either digest":                             {suffixes: mixed, isCRIO: true},
+		"either digest and old copies":              {suffixes: mixed, isCRIO: true, keepsImages: true},
+		"no digests":                                {scansNodes: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fixes := 0
@@ -140,6 +149,9 @@ func TestNoIDIsFixedWhileItRunsUnderAReusedTag(t *testing.T) {
 func (r *reusedTag) simulate(seed uint64) int {
 	if r.keepsImages {
 		r.pullPolicy = corev1.PullIfNotPresent
+	}
+	if r.isCRIO {
+		r.runtime = "cri-o"
 	}
 	for node := range r.random.IntN(3) { // without a Pod, the workload is like a CronJob between two runs
 		r.startPod(node)

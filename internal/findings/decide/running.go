@@ -5,7 +5,6 @@ package decide
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -76,16 +75,26 @@ func (s *step) mayRunSameImage() bool {
 	}
 }
 
-// findUnknownBuild returns a gap if a Pod runs a rebuilt tag, and nothing shows that it has the scanned build.
+// findUnknownBuild returns a gap if a Pod runs a scanned tag, and nothing shows that it has the scanned build.
 func (s *step) findUnknownBuild() *reader.Gap {
 	scanned := s.findScannedBuilds()
 	for _, image := range s.runningImages() {
-		if image.Scanned.Tag == s.spec.Evidence.Artifact.Tag && !hasRunningID(scanned, image.ID) {
-			return &reader.Gap{IsUnscanned: s.areDigestsComparable(), Message: fmt.Sprintf(
-				"A Pod runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", image.ID)}
+		if !hasRunningID(scanned, image.ID) && s.needsProofOfBuild(image) {
+			gap := reader.UnknownBuild("A Pod", image.ID)
+			gap.IsUnscanned = s.isIDComparable(image)
+			return gap
 		}
 	}
 	return nil
+}
+
+// needsProofOfBuild reports whether the tag is not enough to show that a Pod runs the scanned image.
+func (s *step) needsProofOfBuild(image reader.RunningImage) bool {
+	if image.Scanned.Tag == s.spec.Evidence.Artifact.Tag {
+		return s.isRebuilt()
+	}
+	// The node can have an older build of a new tag too. If that tag is rebuilt after the fix, the Pods keep the build that proved it.
+	return image.Scanned.Digest != "" && s.isIDComparable(image) && s.awaitsFix()
 }
 
 // findScannedBuilds returns the running images that the reports are known to describe.
@@ -93,7 +102,7 @@ func (s *step) findScannedBuilds() []reader.RunningImage {
 	var scanned []reader.RunningImage
 	for _, image := range s.runningImages() {
 		isRecorded := slices.Contains(s.spec.Tracking.ImageIDs, candorv1alpha1.ImageID{ID: image.ID, ScannedDigest: image.Scanned.Digest})
-		isProvenByTime := image.IsPulledWithScan && !s.areDigestsComparable()
+		isProvenByTime := image.IsPulledWithScan && !s.isIDComparable(image)
 		if image.IsScanned || isRecorded || isProvenByTime {
 			scanned = append(scanned, image)
 		}
@@ -101,10 +110,12 @@ func (s *step) findScannedBuilds() []reader.RunningImage {
 	return scanned
 }
 
-// areDigestsComparable reports whether the nodes have known the Finding's images by the scanner's digests.
-func (s *step) areDigestsComparable() bool {
+// isIDComparable reports whether an ID that differs from the scanner's digest proves another build. That takes a runtime that reports no
+// digest by chance, and nodes that have known the Finding's images by the scanner's digests.
+func (s *step) isIDComparable(image reader.RunningImage) bool {
 	recorded := s.spec.Tracking.ImageIDs
-	return len(recorded) > 0 && !slices.ContainsFunc(recorded, func(image candorv1alpha1.ImageID) bool { return image.ID != image.ScannedDigest })
+	differs := func(earlier candorv1alpha1.ImageID) bool { return earlier.ID != earlier.ScannedDigest }
+	return !image.IsIDAmbiguous && len(recorded) > 0 && !slices.ContainsFunc(recorded, differs)
 }
 
 // trackImageIDs sets next.Tracking.ImageIDs. The evidence must already have its new value. The Pods are read once for each image, so a
@@ -124,6 +135,9 @@ func (s *step) trackImageIDs(next *candorv1alpha1.FindingSpec, v verdict) {
 		next.Tracking.ImageIDs = s.addImageIDs(nil, s.runningImages(), named)
 	case isPartlyReplaced && len(next.Tracking.ImageIDs) > 0: // the newer Pods can outlive the next rebuild too
 		next.Tracking.ImageIDs = s.addImageIDs(next.Tracking.ImageIDs, s.findScannedBuilds(), s.Latest.Artifact)
+	case v.outcome == candorv1alpha1.OutcomeResolved && s.isRebuilt(): // the time of a pull proves nothing about the next scan
+		provenByTime := slices.DeleteFunc(s.findScannedBuilds(), func(image reader.RunningImage) bool { return image.IsScanned })
+		next.Tracking.ImageIDs = s.addImageIDs(next.Tracking.ImageIDs, provenByTime, s.Latest.Artifact)
 	}
 }
 

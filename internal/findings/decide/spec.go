@@ -24,11 +24,13 @@ import (
 
 // apply builds the Finding that a verdict describes.
 func (s *step) apply(v verdict) (Result, error) {
-	result := Result{IsUnproven: v.isUnproven}
+	result := Result{IsUnproven: v.isUnproven && !v.isUnscanned}
 	if v.recheck > 0 {
 		result.checkAt(s.Now.Add(v.recheck))
 	}
-	if v.isUnproven {
+	if v.isUnscanned { // No watch reports the end of the last Pod.
+		result.checkAt(s.Now.Add(max(s.Grace, LongRecheck)))
+	} else if v.isUnproven {
 		result.checkAt(s.Now.Add(s.untilProofCheck()))
 	}
 	if v.action == leave || s.err != nil {
@@ -42,6 +44,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		s.trackPackages(&next.Spec, v)
 		trackScores(&next.Spec, v)
 		s.trackProofs(&next.Spec, v)
+		s.trackCheckSet(&next.Spec, v)
 		if !v.isUnproven {
 			trackFailedBy(&next.Spec, s.Type, s.HasOwnEntries())
 		}
@@ -49,11 +52,15 @@ func (s *step) apply(v verdict) (Result, error) {
 	s.trackImageIDs(&next.Spec, v)
 	verify.SetObserved(next, v.outcome)
 	next.Spec.ObservedReason = v.reason
+	next.Spec.Tracking.Unscanned = v.isUnscanned
 	if v.reason != "" && s.gap != nil {
 		next.Spec.MissingReport = s.gap.MissingReport
 	}
 	s.recordReplaced(&next.Spec)
 
+	if len(v.unlisted) > 0 { // They are no evidence, but count for the Suppressions, the exploits and the history.
+		v.entries.Entries = slices.Concat(v.entries.Entries, v.unlisted)
+	}
 	suppressed := suppression.ForStoredEntries(s.Rules, next, v.entries.Entries, s.recordedSuppressions(v), s.Now)
 	if len(v.entries.Entries) > 0 && next.Spec.Evidence != nil {
 		result.checkAt(s.setSuppressed(next, v, suppressed))
@@ -70,6 +77,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		trackEnd(&next.Spec, s.spec, v.end, whole)
 		s.setSuppressedExploits(next, v, suppressed, whole)
 	}
+	s.trackSystem(next, v)
 	if s.err != nil {
 		return Result{}, s.err
 	}
@@ -144,7 +152,8 @@ func (s *step) specFor(v verdict) candorv1alpha1.FindingSpec {
 func (s *step) chooseArtifact(v verdict) candorv1alpha1.Artifact {
 	stored := s.spec.Evidence
 	isPreviousRunning := stored != nil && s.isPending() && s.gap != nil && s.gap.IsStillRunning
-	isRebuildUnproven := s.isRebuilt() && s.gap != nil && v.isUnproven
+	mayRunOtherBuild := s.isRebuilt() || s.hasUnknownBuild
+	isRebuildUnproven := mayRunOtherBuild && s.gap != nil && v.isUnproven
 	switch {
 	case !isPreviousRunning && !isRebuildUnproven:
 		return s.Report.Artifact
@@ -179,14 +188,20 @@ func (s *step) recordedSuppressions(v verdict) suppression.Recorded {
 // setSuppressed records the effect of the Suppressions in next's evidence, and the exploit data of the remaining entries. It returns the time
 // when the first of these Suppressions expires, or the zero time.
 func (s *step) setSuppressed(next *candorv1alpha1.Finding, v verdict, result suppression.EntryResult) time.Time {
-	// The recorded result also covers entries that are unknown now. It stays until one of its Suppressions ends.
-	if v.action == keepEvidence && s.Signal == nil && s.hasUnlistedEntries() {
+	// Only vulnerabilities can be restored from the history. For other entries, the recorded result stays until one of its Suppressions ends.
+	if v.action == keepEvidence && s.Signal == nil && !s.isAboutImage() && s.hasUnlistedEntries() {
 		if stillApply, expiration := suppression.StillApply(s.Rules, next, s.Now); stillApply {
 			return expiration
 		}
 	}
 	evidence := next.Spec.Evidence
 	evidence.Suppressed, evidence.SuppressedBy, evidence.UnsuppressedSeverity = int32(result.Suppressed), result.Names, ""
+	if len(v.unlisted) > 0 { // Their number is an estimate, but the count must show whether any entry remains.
+		evidence.Suppressed = min(evidence.Suppressed, evidence.Total-1)
+		if len(result.Remaining) == 0 {
+			evidence.Suppressed = evidence.Total
+		}
+	}
 	if result.Suppressed > 0 && len(result.Remaining) > 0 {
 		evidence.UnsuppressedSeverity = s.Filter.Select(result.Remaining).MaxRank.Severity()
 	}
@@ -206,6 +221,9 @@ func (s *step) setUpgradePlan(next *candorv1alpha1.FindingSpec, v verdict, unsup
 		if stored.Suppressed == next.Evidence.Suppressed && slices.Equal(stored.SuppressedBy, next.Evidence.SuppressedBy) {
 			return
 		}
+	}
+	if len(v.unlisted) > 0 {
+		unsuppressed = slices.DeleteFunc(slices.Clone(unsuppressed), func(e findings.Entry) bool { return e.IsUnlisted })
 	}
 	in := upgrade.Inputs{Entries: unsuppressed, Evidence: next.Evidence}
 	if next.Evidence.Artifact == s.Report.Artifact {

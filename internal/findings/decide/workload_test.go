@@ -82,7 +82,9 @@ func (c *fakeCluster) runTag(ordinal int, tag, build string) {
 		ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{controller}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:" + tag, ImagePullPolicy: c.pullPolicy}}},
 		Status: corev1.PodStatus{
-			StartTime: new(metav1.NewTime(c.now)), ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: "shop/web@sha256:" + build}},
+			StartTime: new(metav1.NewTime(c.now)), ContainerStatuses: []corev1.ContainerStatus{
+				{Name: "app", ImageID: "shop/web@sha256:" + build, ContainerID: c.runtime + "://1"},
+			},
 		},
 	}
 	if c.finding != nil && MayHaveMoved(&c.finding.Spec, reader.StartedContainers([]corev1.Pod{c.pods[name]})[0]) {

@@ -54,6 +54,17 @@ func (i Item) Facts(exploited []candorv1alpha1.ExploitedVulnerability, now time.
 	}
 }
 
+// Entry returns what the last scan has shown about the item. The history has neither packages nor versions.
+func (i Item) Entry() findings.Entry {
+	entry := findings.Entry{
+		ID: i.ID, Rank: i.rating(), Package: findings.Unnamed, Installed: findings.Unnamed, Exception: i.Exception, IsUnlisted: true,
+	}
+	if !i.NoFix {
+		entry.Fixed = findings.Unnamed
+	}
+	return entry
+}
+
 // FactsAt returns those of the item's current facts that it already had at an earlier time.
 func (i Item) FactsAt(current Facts, at time.Time) Facts {
 	earlier := current

@@ -30,6 +30,8 @@ type RunningImage struct {
 	IsScanned bool
 	// IsPulledWithScan is true if the time of the pull shows that the pod has the scanned build of its tag, or a later one.
 	IsPulledWithScan bool
+	// IsIDAmbiguous is that of the StartedContainer.
+	IsIDAmbiguous bool
 }
 
 // StartedContainer is a container whose image a node has pulled.
@@ -41,6 +43,8 @@ type StartedContainer struct {
 	Tag, PinnedDigest, ImageID string
 	// Pulled is a time after which the node asked the registry for the tag. It is zero if the node may have used its own copy.
 	Pulled time.Time
+	// IsIDAmbiguous is true if ImageID equals the scanner's digest only by chance, or never.
+	IsIDAmbiguous bool
 }
 
 // StartedContainers omits the pods that have finished or are terminating.
@@ -57,11 +61,18 @@ func StartedContainers(pods []corev1.Pod) []StartedContainer {
 				started = append(started, StartedContainer{
 					Pod: pod.Name, Name: status.Name, PodCreated: pod.CreationTimestamp.Time, Controller: ControllerOf(pod),
 					Tag: tagOf(image), PinnedDigest: pinnedDigest(image), ImageID: id, Pulled: pullTime(pod, status.Name),
+					IsIDAmbiguous: isIDAmbiguous(status),
 				})
 			}
 		}
 	}
 	return started
+}
+
+// isIDAmbiguous is true on CRI-O, which knows an image by the digests of its index and of its platform, and reports the one that sorts
+// first. It is also true for an imported image, whose ID is the digest of its configuration.
+func isIDAmbiguous(status corev1.ContainerStatus) bool {
+	return strings.HasPrefix(status.ContainerID, "cri-o://") || !strings.Contains(status.ImageID, "@")
 }
 
 // Runs reports whether the container is known by its digest to run an image.
@@ -95,7 +106,7 @@ func pullTime(pod *corev1.Pod, container string) time.Time {
 }
 
 func (v View) isPulledWithScan(c StartedContainer, report findings.Report) bool {
-	if c.Pulled.IsZero() || report.Updated.IsZero() {
+	if c.Pulled.IsZero() || report.Updated.IsZero() || c.PinnedDigest != "" {
 		return false
 	}
 	earliest := report.Updated
@@ -116,7 +127,7 @@ func (v View) RunningImages(containers []StartedContainer) []RunningImage {
 		for _, report := range v.parts {
 			if report.Artifact.Tag == c.Tag && slices.Contains(subjects, Ref{report.Subject.Kind, report.Subject.Name}) {
 				images = append(images, RunningImage{
-					ID: c.ImageID, Scanned: report.Artifact,
+					ID: c.ImageID, Scanned: report.Artifact, IsIDAmbiguous: c.IsIDAmbiguous,
 					IsScanned: v.HasScanned(c.ImageID) || v.HasScanned(c.PinnedDigest), IsPulledWithScan: v.isPulledWithScan(c, report),
 				})
 			}

@@ -19,8 +19,8 @@ import (
 // CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are
 // ignored. previous is the image in the existing Finding, and earlier lists the digests of its other images.
 //
-// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true and the tag is the previous one, because a runtime can
-// report other digests than the scanner. RunningImages has the remaining evidence about such a pod.
+// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true and the tag is the previous one and was not rebuilt,
+// because a runtime can report other digests than the scanner. RunningImages has the remaining evidence about such a pod.
 func (v View) CheckPods(
 	reportType findings.ReportType, pods []corev1.Pod, previous candorv1alpha1.Artifact, needsProof bool, earlier ...string,
 ) *Gap {
@@ -52,17 +52,43 @@ func (v View) CheckPods(
 			gap = cmp.Or(gap, missingReport(reportType, ref))
 		case v.lacksTag(tagOf(image)): // a different tag is evidence even without digests, but an equal tag is not
 			unscanned := &Gap{IsStillRunning: !needsProof || tagOf(image) == previous.Tag, Message: fmt.Sprintf(
-				"%s runs the tag %s, but the scanner reported on another tag. Restart the pod, or complete the rollout.", ref, tagOf(image))}
+				"%s runs the tag %s, but the scanner reported on another tag. Complete or revert the rollout.", ref, tagOf(image))}
 			if unscanned.IsStillRunning {
 				return unscanned
 			}
 			gap = cmp.Or(gap, unscanned)
+		case reportType.Class == findings.ClassVulnerability && v.IsRebuilt(previous) && usesTag(image, previous.Tag):
+			// The digest alone decides nothing, so the caller must consult RunningImages.
 		case needsProof && digest != "" && v.HasDigests() && !v.hasNewScannedTag(image, previous):
-			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
-				"%s runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", ref, digest)})
+			gap = cmp.Or(gap, UnknownBuild(ref.String(), digest))
 		}
 	}
 	return gap
+}
+
+// UnknownBuild returns the gap for a pod that runs an unknown digest. A restart is no remedy, because the node can reuse its copy.
+func UnknownBuild(pod, digest string) *Gap {
+	return &Gap{Message: fmt.Sprintf("%s runs the image %s, which the scanner has not reported on. Deploy the scanned image by digest.", pod, digest)}
+}
+
+// CountReady counts the workload's pods in which the container works or has succeeded, and those in which it fails or is not ready yet.
+func (v View) CountReady(pods []corev1.Pod) (ready, unready int) {
+	for i := range pods {
+		pod := &pods[i]
+		if !v.isActive(pod) || pod.DeletionTimestamp != nil {
+			continue
+		}
+
+		status := containerStatus(pod, v.id.Container)
+		hasSucceeded := status.State.Terminated != nil && status.State.Terminated.ExitCode == 0
+		switch {
+		case status.Ready || hasSucceeded:
+			ready++
+		case status.State != corev1.ContainerState{}:
+			unready++
+		}
+	}
+	return ready, unready
 }
 
 // AddRunningPods maps each digest that the workload's container runs to the name of one of its pods. Pods without a known digest have the
@@ -159,6 +185,9 @@ func (v View) hasNewScannedTag(image string, previous candorv1alpha1.Artifact) b
 	tag := tagOf(image)
 	return tag != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
 }
+
+// usesTag reports whether an image reference leaves the choice of a build to the given tag.
+func usesTag(image, tag string) bool { return tagOf(image) == tag && pinnedDigest(image) == "" }
 
 // tagOf returns the tag in an image reference. The result is empty if the reference has only a digest.
 func tagOf(image string) string {

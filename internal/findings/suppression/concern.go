@@ -23,5 +23,5 @@ func (r *Rule) Concerns(id, packageName string) bool {
 		selector.packages[i].Version = ""
 	}
 	entry := findings.Entry{ID: id, Package: packageName, Installed: "any"}
-	return selector.matches(entry) || selector.needsType(entry)
+	return selector.matches(entry) || selector.needsPackage(entry)
 }

@@ -60,8 +60,12 @@ func (s entrySelector) matchesID(id, truncated string) bool {
 	return truncated != id && s.hasStartOf(id)
 }
 
-// needsType reports whether an entry has no package type, and would match pkg:TYPE/* with the right one.
-func (s entrySelector) needsType(entry findings.Entry) bool {
+// needsPackage reports whether an entry has lost its package's name or type, and would match with the right one.
+func (s entrySelector) needsPackage(entry findings.Entry) bool {
+	if entry.Package == findings.Unnamed && len(s.packages) > 0 {
+		s.packages = nil
+		return s.matches(entry)
+	}
 	if entry.Ecosystem != findings.EcosystemUnknown || entry.Installed == "" {
 		return false
 	}

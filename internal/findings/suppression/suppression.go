@@ -64,7 +64,7 @@ func matchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 		default:
 			selector := newEntrySelector(r.Spec, f.Spec.Tracking.RenamedIDs)
 			for j := range entries {
-				if selector.matches(entries[j]) || recorded != nil && selector.needsType(entries[j]) && recorded(r, entries[j]) {
+				if selector.matches(entries[j]) || recorded != nil && selector.needsPackage(entries[j]) && recorded(r, entries[j]) {
 					matches = append(matches, Match{Entry: j, Rule: r})
 				}
 			}
@@ -73,7 +73,25 @@ func matchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 	if len(sources) == 0 {
 		return matches
 	}
-	return append(matches, matchStatements(sources, f, entries)...)
+	matches = append(matches, matchStatements(sources, f, entries)...)
+	if recorded != nil {
+		matches = append(matches, matchRecorded(sources, entries, recorded)...)
+	}
+	return matches
+}
+
+// matchRecorded keeps the effect of VEXSources on the entries that have lost their package. The matches have no Statement.
+func matchRecorded(sources []*Rule, entries []findings.Entry, recorded Recorded) []Match {
+	var matches []Match
+	for _, source := range sources {
+		for i, entry := range entries {
+			mayHide := entry.Exploit == nil || source.Source.Spec.AllowExploited
+			if entry.Package == findings.Unnamed && mayHide && recorded(source, entry) {
+				matches = append(matches, Match{Entry: i, Rule: source})
+			}
+		}
+	}
+	return matches
 }
 
 // EntryResult is the result of ForEntries.
@@ -97,19 +115,21 @@ func ForEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry
 // Recorded reports whether a Finding shows that a rule has suppressed an entry.
 type Recorded func(*Rule, findings.Entry) bool
 
-// ForStoredEntries is like ForEntries for entries that may have been read from a Finding, and so have no package type. For these, recorded
-// decides whether pkg:TYPE/* matches.
+// ForStoredEntries is like ForEntries for entries that may have been read from a Finding, and so lack their package's type or name. For
+// these, recorded decides whether a rule about packages matches.
 func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, recorded Recorded, now time.Time) EntryResult {
 	matches := append(MatchExceptions(entries), matchEntries(rules, f, entries, recorded, now)...)
 	if len(matches) == 0 {
 		return EntryResult{Remaining: entries}
 	}
 	result, isSuppressed, nameBytes := EntryResult{Remaining: []findings.Entry{}, Matches: matches}, make([]bool, len(entries)), 0
-	for i, m := range matches {
+	isNamed := map[*Rule]bool{}
+	for _, m := range matches {
 		isSuppressed[m.Entry] = true
-		if i > 0 && m.Rule == matches[i-1].Rule {
+		if isNamed[m.Rule] {
 			continue
 		}
+		isNamed[m.Rule] = true
 		result.NextExpiration = earliest(result.NextExpiration, m.Rule.Expiration)
 		if nameBytes += len(m.Rule.Reference()); nameBytes <= maxNameBytes && len(result.Names) < maxNames {
 			result.Names = append(result.Names, m.Rule.Reference())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -58,6 +59,9 @@ func (o *options) newCoverageQuestion(cmd *cobra.Command) question[struct{}] {
 					"use -n to select the namespaces that you have access to, or ask an administrator for the view ClusterRole",
 					describeNamespace(c.source.namespace))
 			}
+			if !c.source.scope().IsEverywhere {
+				adviseAllNamespaces(c.reports.Basis.Containers)
+			}
 			return struct{}{}, nil
 		},
 		print: func(_ []struct{}, g *grounds) error {
@@ -70,11 +74,21 @@ func (o *options) newCoverageQuestion(cmd *cobra.Command) question[struct{}] {
 	}
 }
 
+// adviseAllNamespaces replaces the remedy for injected containers, because a namespace that was not read can already have their report.
+func adviseAllNamespaces(containers []triage.ContainerCoverage) {
+	for i, c := range containers {
+		if c.Cause == coverage.Injected {
+			containers[i].Remedy = "The image is injected into the Pod, so a report in another namespace can cover it. " +
+				"To check, run: kubectl candor coverage -A"
+		}
+	}
+}
+
 func printCoverage(w io.Writer, basis triage.Basis) error {
 	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "CAUSE", "IMAGE"}}
 	var remedies []string
 	add := func(c triage.ContainerCoverage, cause, remedy string) {
-		rows = append(rows, []string{withCluster(c.Cluster, c.Namespace), c.Workload(), c.Container.Container, c.Owner.Name(), cause, c.Image})
+		rows = append(rows, []string{withCluster(c.Cluster, c.Namespace), c.Workload(), c.Container.Container, c.Owner.Name(), cause, c.ImageToScan()})
 		remedies = triage.AddName(remedies, cause+": "+remedy)
 	}
 	for _, c := range basis.Unscanned() {

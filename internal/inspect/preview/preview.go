@@ -198,4 +198,6 @@ func (noPast) VisitPods(func([]corev1.Pod)) error { return nil }
 
 func (noPast) StartedContainers(time.Duration) ([]reader.StartedContainer, error) { return nil, nil }
 
+func (noPast) IsInjected([]string) (bool, error) { return false, nil }
+
 func (noPast) WorkloadState() (reader.WorkloadState, error) { return reader.WorkloadUnknown, nil }

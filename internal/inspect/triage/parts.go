@@ -111,7 +111,8 @@ var podLabels sharedvalue.Pool[labels.Set]
 
 // PodPartFields lists the paths that NewPodPart needs in addition to the metadata.
 var PodPartFields = []string{
-	"metadata.deletionTimestamp", "status.phase", "spec.os", "spec.nodeSelector",
+	"metadata.deletionTimestamp", "status.phase", "status.startTime", "spec.os", "spec.nodeSelector",
+	"spec.initContainers.imagePullPolicy", "spec.containers.imagePullPolicy",
 	"spec.initContainers.name", "spec.initContainers.image", "spec.containers.name", "spec.containers.image",
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
 	"status.containerStatuses.name", "status.containerStatuses.imageID",
@@ -123,13 +124,14 @@ func NewPodPart(pod *corev1.Pod) Part {
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: pod.Namespace, Name: pod.Name, OwnerReferences: pod.OwnerReferences, DeletionTimestamp: pod.DeletionTimestamp,
 		},
-		Status: corev1.PodStatus{Phase: pod.Status.Phase},
+		Status: corev1.PodStatus{Phase: pod.Status.Phase, StartTime: pod.Status.StartTime},
 	}}
 	if coverage.RunsOnWindows(pod) {
 		p.pod.Spec.OS = &corev1.PodOS{Name: corev1.Windows}
 	}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-		p.pod.Spec.Containers = append(p.pod.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
+		kept := corev1.Container{Name: container.Name, Image: container.Image, ImagePullPolicy: container.ImagePullPolicy}
+		p.pod.Spec.Containers = append(p.pod.Spec.Containers, kept)
 		p.containers = append(p.containers, container.Name)
 	}
 	// Both lists share one array.

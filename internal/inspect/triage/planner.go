@@ -166,7 +166,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 	}
 	plan.Warnings = append(plan.Warnings, warnings...)
 	plan.Suppressed = int(f.Spec.Evidence.Suppressed)
-	if view.Report != nil {
+	if view.Report != nil && !outlivesReport(f, view) {
 		selected := p.selectEntries(f, *view.Report)
 		plan.Plan = upgrade.Compute(withRecordedRanks(selected.Remaining, f))
 		plan.Suppressed = selected.Suppressed
@@ -182,6 +182,13 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		}
 	}
 	return plan, nil
+}
+
+// outlivesReport reports whether f stays open for an image that the reports no longer describe, as in a stuck rollout.
+func outlivesReport(f *candorv1alpha1.Finding, view *reader.View) bool {
+	digest := f.Spec.Evidence.Artifact.Digest
+	isUnreported := digest != "" && view.HasDigests() && !view.HasScanned(digest)
+	return isUnreported && verify.IsOpen(outcomeOf(f)) && f.Spec.ObservedReason != ""
 }
 
 // lacksFiles is false if any library has a file, because the scanner is then set up to report them.

@@ -69,6 +69,8 @@ type workload struct {
 	observedPackages map[string][]string
 	// formerIDs maps the IDs that were renamed while they were open to their previous names.
 	formerIDs map[string]string
+	// isUnscannable is true while the scanner fails on the image. report then stays that of the last scan.
+	isUnscannable bool
 	// blink changes the next scan of an advisory, and reports whether that scan lists it.
 	blink func(*advisory) bool
 }
@@ -137,6 +139,13 @@ func (s *simulation) deleteWorkload(w *workload) {
 
 // scan replaces a workload's report, and the ReplicaSet of a Deployment.
 func (s *simulation) scan(w *workload) {
+	if w.isUnscannable {
+		return
+	}
+	if s.hasNodes {
+		s.runPod(w)
+	}
+
 	running, vulnerabilities := w.images[len(w.images)-1], []any{}
 	w.report, w.reportedPackages = nil, nil
 	for _, known := range s.advisories {
@@ -154,9 +163,8 @@ func (s *simulation) scan(w *workload) {
 			w.reportedPackages = append(w.reportedPackages, fmt.Sprint(a.pkg, "@", installed))
 		}
 	}
-	if len(vulnerabilities) > 0 { // a report without any rating would prove nothing
-		vulnerabilities = append(vulnerabilities, builder.PackageVulnerability("CVE-2020-2", "LOW", "deb", "tar", "1.0", ""))
-	}
+	// A report without any rating, or without any entry about the system, would prove nothing.
+	vulnerabilities = append(vulnerabilities, builder.PackageVulnerability("CVE-2020-2", "LOW", "deb", "tar", "1.0", ""))
 	owner, revision := w.ref(), w.ref()
 	s.api.stored.put(w.metadata())
 	if w.kind != "Pod" {

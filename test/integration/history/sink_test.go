@@ -42,6 +42,8 @@ type sink struct {
 	// posts holds the messages to a chat sink, except for the greetings.
 	posts     []post
 	greetings int
+	// requests counts the delivered messages.
+	requests int
 }
 
 // otherOwners stands for all owners except namedOwner.
@@ -146,6 +148,7 @@ func (s *simulation) RoundTrip(request *http.Request) (*http.Response, error) {
 		}
 	}
 	must(s.transcript.Write(body))
+	to.requests++
 	if to.isChat() {
 		s.receivePost(to, body)
 	} else {

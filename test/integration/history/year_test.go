@@ -121,6 +121,8 @@ type simulation struct {
 	teamSelection *selection
 	// hasFailures is true if the manager crashes and responses are lost.
 	hasFailures bool
+	// hasNodes is true if each scanned Deployment has a Pod.
+	hasNodes bool
 	// isPaused is true while the policies do not select the reports.
 	isPaused bool
 	fixed    map[candorv1alpha1.Severity]fixTimes

@@ -37,7 +37,8 @@ func (r *Reconciler) readSnapshot(
 			s.findings[id] = f
 		case slices.Contains(scanners.Providers(), id.Provider):
 			checker.Findings[id] = f
-			if f.Spec.Observed != candorv1alpha1.OutcomeStale { // A stale Finding has already waited for the grace period.
+			hasWaitedForGrace := f.Spec.Observed == candorv1alpha1.OutcomeStale || f.Spec.Tracking.Unscanned
+			if !hasWaitedForGrace {
 				id.Provider = ""
 				s.scannedRecently.Insert(id)
 			}

@@ -83,6 +83,10 @@ func (l *lookup) StartedContainers(maxAge time.Duration) ([]reader.StartedContai
 	return l.r.Cluster.StartedContainers(l.ctx, l.id.Namespace, reader.Ref{Kind: l.id.Kind, Name: l.id.Name}, maxAge)
 }
 
+func (l *lookup) IsInjected(digests []string) (bool, error) {
+	return l.r.Cluster.IsInjected(l.ctx, l.id.Namespace, reader.Ref{Kind: l.id.Kind, Name: l.id.Name}, digests)
+}
+
 func (l *lookup) WorkloadState() (reader.WorkloadState, error) {
 	return l.r.Cluster.ReadState(l.ctx, l.id.Namespace, reader.Ref{Kind: l.id.Kind, Name: l.id.Name}, l.reportType.SourceKind())
 }

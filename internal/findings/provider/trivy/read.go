@@ -24,10 +24,13 @@ const (
 	labelKind      = "trivy-operator.resource.kind"
 	labelName      = "trivy-operator.resource.name"
 	labelContainer = "trivy-operator.container.name"
+	labelCheckSet  = "plugin-config-hash"
 	annotationName = labelName
 	annotationTTL  = "trivy-operator.aquasecurity.github.io/report-ttl"
 	// maxOSBytes is the maximum length of an operating system's name in a Finding.
 	maxOSBytes = 64
+	// maxCheckSetBytes is the limit of a Finding's spec.tracking.checkSet.
+	maxCheckSetBytes = 64
 )
 
 // scanJob matches the names of the Jobs that Trivy Operator itself runs.
@@ -63,6 +66,9 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 		Subject: subject, Name: object.GetName(), Entries: findings.SortEntries(entries), IsPartial: skipped != nil,
 		Artifact: untrusted.Artifact(image.Registry, image.Repository, TagOf(image), text("artifact", "digest")),
 		OSFamily: findings.Clean(text("os", "family"), maxOSBytes), Lifetime: readLifetime(object),
+	}
+	if r.list == failedCheck.list {
+		report.CheckSet = findings.Clean(object.GetLabels()[labelCheckSet], maxCheckSetBytes)
 	}
 	release := findings.Clean(text("os", "name"), maxOSBytes)
 	report.OSMajor, _, _ = strings.Cut(release, ".")
