@@ -15,7 +15,8 @@ excludeNamespaces: >-
 
 operator:
   # A pull Secret for images whose workloads have none, such as those from registry.redhat.io. Trivy also offers an image's credentials to
-  # the registry of its Java database, so use a dedicated account, and never OpenShift's global pull secret. See docs/operations/openshift.md.
+  # the registry of its Java database, so use a dedicated account, and never OpenShift's global pull secret. Also set trivy.javaDbRegistry
+  # to your own mirror.
   # privateRegistryScanSecretsNames: {trivy-system: redhat-registry}
   # Large images and the Java database need more than the default of 5 minutes. Candor waits 15 minutes for the scan of a candidate.
   scanJobTimeout: 14m
