@@ -238,7 +238,7 @@ type VulnerabilitySet struct {
 
 // BuildDates has the dates that the publisher states for two images. If a candidate replaces several images, they are the latest dates.
 type BuildDates struct {
-	// candidateTime is the build date of the candidate. This field is unset if the image has no credible date.
+	// candidateTime is the build date of the candidate. This field is unset if one of its images has no credible date.
 	// +optional
 	CandidateTime metav1.Time `json:"candidateTime,omitzero"`
 
@@ -293,7 +293,7 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxItems=15
 	Companions []ImageChange `json:"companions,omitempty"`
 
-	// firstSeenTime is the time when Candor first saw the digest. This field is unset if the digest was there at the first search.
+	// firstSeenTime is the time when Candor first saw the digest. For a digest from the first search, it is set only if no build date can be used.
 	// +optional
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
@@ -469,8 +469,8 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=128
 	RunningTag string `json:"runningTag,omitempty"`
 
-	// variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
-	// 3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
+	// variantTag is a newer tag that differs from the running one in a v, in the number of parts or in the numbers of its suffix, such as
+	// 3.4.6-alpine3.21 for 3.4.1-alpine3.19. The difference can select another runtime, so the tag is not a candidate.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	VariantTag string `json:"variantTag,omitempty"`

@@ -42,12 +42,13 @@ const (
 	OtherImage      Cause = "OtherImageRunning"
 	ReportOutdated  Cause = "ReportOutdated"
 	UnsupportedOS   Cause = "UnsupportedOS"
+	ImageVolume     Cause = "ImageVolume"
 )
 
 // causes is sorted by the distance from being covered, farthest first.
 var causes = []Cause{
 	NeverScanned, Injected, InitContainer, NotStarted, ImageNotScanned, ScanIncomplete, ReportInvalid, OtherImage, ReportOutdated,
-	UnsupportedOS, "",
+	UnsupportedOS, ImageVolume, "",
 }
 
 var descriptions = map[Cause]string{
@@ -67,6 +68,8 @@ var descriptions = map[Cause]string{
 	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running, and can still pull the image.",
 	UnsupportedOS: "The scanner cannot check the packages of the image's operating system. " +
 		"Use an image with a system that it supports, or follow the publisher's advisories and suppress this Finding.",
+	ImageVolume: "The Pod mounts the image as a volume, and the scanner reads only the images of containers. " +
+		"Scan the image separately, and suppress this Finding.",
 }
 
 // Describe returns the cause and its remedy. The text names no pod, so a rollout does not change it.
@@ -190,6 +193,7 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 		if err != nil {
 			return err
 		}
+		c.addImageVolumes(pod, workload)
 		for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 			container := Container{
 				Namespace: pod.Namespace, Kind: workload.Kind, Name: workload.Name, Container: spec.Name, Image: spec.Image,

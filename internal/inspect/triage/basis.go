@@ -140,7 +140,7 @@ func (s *Search) considerUnreadReports(
 	c coverage.Container, providers []string, open map[findings.Identity]*candorv1alpha1.Finding,
 ) ContainerCoverage {
 	result := ContainerCoverage{Container: c, Remedy: c.Cause.Describe()}
-	if c.Cause == "" {
+	if c.Cause == "" || c.Cause == coverage.ImageVolume { // no report can change either
 		return result
 	}
 	for _, name := range providers {

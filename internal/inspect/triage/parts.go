@@ -50,7 +50,8 @@ var ObjectPartFields = slices.Concat(
 	reader.ObjectFields, []string{"spec.suspend", "spec.jobTemplate.spec.template.metadata.labels"},
 	sparse.Under("spec.template.spec", "initContainers.name", "initContainers.image", "containers.name", "containers.image"),
 	sparse.Under("spec.jobTemplate.spec.template.spec",
-		"initContainers.name", "initContainers.image", "containers.name", "containers.image", "os", "nodeSelector"))
+		"initContainers.name", "initContainers.image", "containers.name", "containers.image", "os", "nodeSelector",
+		"volumes.name", "volumes.image.reference"))
 
 // NewObjectPart reads a resource of one of the WorkloadKinds.
 func NewObjectPart(resource *unstructured.Unstructured) Part {
@@ -116,6 +117,7 @@ var PodPartFields = []string{
 	"spec.initContainers.name", "spec.initContainers.image", "spec.containers.name", "spec.containers.image",
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
 	"status.containerStatuses.name", "status.containerStatuses.imageID",
+	"spec.volumes.name", "spec.volumes.image.reference",
 }
 
 // NewPodPart keeps only the fields that the reader uses, because a cluster can have many large pods.
@@ -141,6 +143,7 @@ func NewPodPart(pod *corev1.Pod) Part {
 		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID}
 		p.pod.Status.ContainerStatuses = append(p.pod.Status.ContainerStatuses, status)
 	}
+	p.pod.Spec.Volumes = coverage.ImageVolumes(pod)
 	p.labels = podLabels.Share(new(labels.Set(pod.Labels)))
 	p.pod.Labels = *p.labels
 	return p

@@ -324,3 +324,25 @@ var _ = Describe("The coverage provider", func() {
 		Eventually(Condition(ctx, p, "Ready")).Should(Equal("True/Active"))
 	})
 })
+
+var _ = It("reports an image volume as not scanned, until the Pod no longer has it", func(ctx SpecContext) {
+	t := useCoverageTeam(ctx, "coverage-volume")
+	web := runScanned(ctx, t, "web")
+	pod := builder.Pod(t.Name, "web-1", nil, "")
+	pod.OwnerReferences = ControlledBy(web.Kind, web.WorkloadName)
+	pod.Spec.Containers[0].Name, pod.Spec.Containers[0].Image = "app", "nginx:1"
+	pod.Spec.Volumes = []corev1.Volume{{Name: "app", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: "shop/plugins:1"}}}}
+	Expect(Cluster.Client.Create(ctx, pod)).To(Succeed())
+	state := func() string {
+		Advance(ctx, Options.EvidenceGrace/2)
+		return FormatState(web.Read(ctx, "coverage", "app.volume"))
+	}
+
+	selectProviders(ctx, t, "trivy", "coverage")
+	Eventually(coverageStatus(ctx, t)).Should(haveCoverage(1, 2))
+	Eventually(state).Should(Equal("StillPresent ImageVolume"))
+	Expect(state()).To(Equal("StillPresent ImageVolume"), "the template's lack of such a container does not end the Finding")
+
+	Expect(Cluster.Client.Delete(ctx, pod, client.GracePeriodSeconds(0))).To(Succeed())
+	Eventually(state).Should(Equal("WorkloadGone"))
+})

@@ -76,7 +76,7 @@ func captureLogs() *kube.ForbiddenLog {
 func Start(ctx context.Context) *Cluster {
 	GinkgoHelper()
 	dropUnusedMetrics()
-	started, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
+	started, err := kube.Start(kube.Options{Scheme: app.NewScheme(), FeatureGates: "ImageVolume=true"}) // the default since Kubernetes 1.35
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(started.Stop)
 	Expect(started.InstallManagerRBAC(ctx)).To(Succeed())

@@ -522,7 +522,8 @@ spec:
                       properties:
                         candidateTime:
                           description: candidateTime is the build date of the candidate.
-                            This field is unset if the image has no credible date.
+                            This field is unset if one of its images has no credible
+                            date.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -777,8 +778,8 @@ spec:
                       type: string
                     firstSeenTime:
                       description: firstSeenTime is the time when Candor first saw
-                        the digest. This field is unset if the digest was there at
-                        the first search.
+                        the digest. For a digest from the first search, it is set
+                        only if no build date can be used.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1705,7 +1706,8 @@ spec:
                     properties:
                       candidateTime:
                         description: candidateTime is the build date of the candidate.
-                          This field is unset if the image has no credible date.
+                          This field is unset if one of its images has no credible
+                          date.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
@@ -1955,8 +1957,8 @@ spec:
                     type: string
                   firstSeenTime:
                     description: firstSeenTime is the time when Candor first saw the
-                      digest. This field is unset if the digest was there at the first
-                      search.
+                      digest. For a digest from the first search, it is set only if
+                      no build date can be used.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -3027,8 +3029,8 @@ spec:
                     type: string
                   variantTag:
                     description: |-
-                      variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
-                      3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
+                      variantTag is a newer tag that differs from the running one in a v, in the number of parts or in the numbers of its suffix, such as
+                      3.4.6-alpine3.21 for 3.4.1-alpine3.19. The difference can select another runtime, so the tag is not a candidate.
                     maxLength: 128
                     type: string
                 required:
@@ -3463,7 +3465,8 @@ spec:
                     properties:
                       candidateTime:
                         description: candidateTime is the build date of the candidate.
-                          This field is unset if the image has no credible date.
+                          This field is unset if one of its images has no credible
+                          date.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
@@ -3713,8 +3716,8 @@ spec:
                     type: string
                   firstSeenTime:
                     description: firstSeenTime is the time when Candor first saw the
-                      digest. This field is unset if the digest was there at the first
-                      search.
+                      digest. For a digest from the first search, it is set only if
+                      no build date can be used.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string

@@ -121,7 +121,7 @@ func (s snapshot) predatesRestart(c coverage.Container) bool {
 	}
 
 	switch c.Cause {
-	case coverage.UnsupportedOS: // No rescan causes this gap, and none ends it.
+	case coverage.UnsupportedOS, coverage.ImageVolume: // No rescan causes these gaps, and none ends them.
 		return true
 	case coverage.NeverScanned, coverage.Injected, coverage.InitContainer:
 		return !s.scannedRecently.Has(c.Identity(""))
