@@ -107,7 +107,8 @@ func TestNoSpellingLeadsToADowngradeAPreReleaseOrAnotherVariant(t *testing.T) {
 		for _, tag := range found {
 			g.Expect(isUpdate(tag)).To(BeTrue(), "seed %d: %s for %s", seed, tag, u.Spec.Image.Tag)
 		}
-		g.Expect(len(found) > 0).To(Equal(slices.ContainsFunc(tags, isUpdate)), "seed %d: %s among %s", seed, u.Spec.Image.Tag, tags)
+		hasFound := len(found) > 0
+		g.Expect(hasFound).To(Equal(slices.ContainsFunc(tags, isUpdate)), "seed %d: %s among %s", seed, u.Spec.Image.Tag, tags)
 	}
 	g.Expect(min(candidates, variants)).To(BeNumerically(">", 300))
 }
