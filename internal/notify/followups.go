@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -30,7 +31,7 @@ type followUp struct {
 	update  types.UID
 	todo    sinkformat.Todo
 	urgency urgency.Group
-	// isEnding is true for a pull request with a defect, a declined fix of an exploit, and a withdrawn proposal.
+	// isEnding is true for a pull request with a defect, a failed rollout, a declined fix of an exploit, and a withdrawn proposal.
 	isEnding bool
 	// awaitsPerson is true if a person can take the step now.
 	awaitsPerson bool
@@ -96,6 +97,10 @@ func (r *recipient) selectsUpdate(u *candorv1alpha1.ImageUpdate) bool {
 	if offer := imageupdate.WithLinkedOffer(u).Status.Offer(); offer != nil {
 		return r.selectsProposal(offer)
 	}
+	if failure := rollout.FindFailure(u); failure != nil && len(u.Spec.Containers) == 0 { // the running image has no severity any more
+		failed := imageupdate.FindVersion(u, failure.Version())
+		return failed == nil || r.selectsProposal(failed)
+	}
 	return imageupdate.ScanUrgency(u).Worst.Rank >= r.sinkMinRank()
 }
 
@@ -116,8 +121,11 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 		state += "unconfirmed"
 	}
 	f.stepRecord = stepRecord{subjectOf(u, step.Candidate), hash(state)[:stateLength]}
+	if step.Failure != nil {
+		f.stepRecord = failureRecord(u, step)
+	}
 
-	f.isEnding = defect != "" || isDeclinedExploitFix(step)
+	f.isEnding = defect != "" || step.Failure != nil || isDeclinedExploitFix(step)
 	f.awaitsPerson = awaitsPerson(step)
 	f.isUrgent = f.awaitsPerson && r.isForNewExploit(u, step)
 	f.isAnnounced = r.hasReceived(u, step.Candidate, received)

@@ -12,6 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // SelectsByOwner reports whether a sink receives only the Findings of some owners.
@@ -139,7 +140,10 @@ func (t Target) OwnUpdates(updates []candorv1alpha1.ImageUpdate, list []*candorv
 		u.Spec.Containers = slices.DeleteFunc(slices.Clone(u.Spec.Containers), func(c candorv1alpha1.AffectedContainer) bool {
 			return !isOwn[[2]string{u.Namespace, c.Finding}]
 		})
-		if len(u.Spec.Containers) > 0 {
+		u.Status.Rollouts = slices.DeleteFunc(slices.Clone(u.Status.Rollouts), func(r candorv1alpha1.Rollout) bool {
+			return !isOwn[[2]string{u.Namespace, r.Container.Finding}]
+		})
+		if len(u.Spec.Containers) > 0 || rollout.FindFailure(&u) != nil {
 			own = append(own, u)
 		}
 	}

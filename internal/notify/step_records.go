@@ -57,6 +57,9 @@ func (r *recipient) listSubjects() sets.Set[string] {
 		}
 
 		subjects.Insert(subjectOf(u, nil), subjectOf(u, u.Status.Offer()))
+		for j := range u.Status.Rollouts {
+			subjects.Insert(failureSubject(u, &u.Status.Rollouts[j]))
+		}
 		for j := range u.Status.Candidates {
 			subjects.Insert(subjectOf(u, &u.Status.Candidates[j]))
 		}

@@ -42,6 +42,10 @@ func (r *recipient) addUpdates(plan *Plan) {
 		plan.Status.LinksStartTime = metav1.NewTime(r.now)
 	}
 
+	if sinkformat.FormatOf(r.Sink).IsChat {
+		r.addFailures(plan)
+	}
+
 	pending, wait := r.listPendingUpdates(plan)
 	if len(pending) == 0 {
 		return
@@ -132,7 +136,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// A program may deploy whatever it receives, but these need a person's decision. Alertmanager does not receive them either.
 			continue
 		case isChat && step.AwaitsRollout:
-			// Git already has the version. If the rollout needs a person, the digest reports that.
+			// Git already has the version. If the rollout needs a person, addFailures or the digest reports that.
 			continue
 		case isDeclined && !isLinkDue:
 			// A declined version is proposed again only if it has since become the fix for a new exploit.

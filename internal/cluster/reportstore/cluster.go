@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/singleflight"
@@ -53,6 +54,7 @@ type Cluster struct {
 	// podIndexes maps each podIndexKey to a *podIndex. podIndexesMu is held to add one.
 	podIndexes   *lru.LRUExpireCache
 	podIndexesMu sync.Mutex
+	podHandler   atomic.Pointer[PodHandler]
 }
 
 // NewCluster returns a Cluster with an empty cache of pods.

@@ -195,6 +195,7 @@ func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candida
 		penalty(lacksDraft(status.PullRequest, c)),
 		penalty(isUnproven(c)),
 		confirmedRemovals(c).Exploited,
+		penalty(HasBadRollout(c)),
 		penalty(ranksAsTradeOff(c)),
 		penalty(isYoung(c)),
 	}

@@ -211,13 +211,20 @@ func followsAll(c *candorv1alpha1.Candidate, earlier []candorv1alpha1.Candidate)
 
 // isPreferred reports whether c is a gain without unconfirmed removals, and is neither younger nor more harmful than a spare candidate.
 func isPreferred(c, spare candorv1alpha1.Candidate) bool {
-	return c.Verdict.IsGain() && c.Unconfirmed == nil && !isYounger(c, spare) && !isMoreHarmful(&c, &spare)
+	isSound := c.Verdict.IsGain() && c.Unconfirmed == nil && !HasBadRollout(&c)
+	return isSound && !isYounger(c, spare) && !isMoreHarmful(&c, &spare)
+}
+
+// HasBadRollout reports whether c has failed in the cluster, or another namespace has taken it back. Such a version saves no other
+// scan, because the user needs an alternative. c can be nil.
+func HasBadRollout(c *candorv1alpha1.Candidate) bool {
+	return c != nil && c.RolloutResult != nil && c.RolloutResult.State != candorv1alpha1.RolloutRunning
 }
 
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. An exploit that remains in c is
 // worth another scan even if it has no fix, because another version may have dropped the package.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
-	isBetter := c.Verdict == candorv1alpha1.VerdictBetter
+	isBetter := c.Verdict == candorv1alpha1.VerdictBetter && !HasBadRollout(&c)
 	leavesNothing := isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0
 	hasDrawback := isYounger(c, other) || isMoreHarmful(&c, &other)
 	return leavesNothing && !hasDrawback && replacedBy(c).IsSuperset(replacedBy(other))

@@ -69,6 +69,27 @@ func TestAMergedVersionMakesNoScanNeedlessAfterItsRollback(t *testing.T) {
 	g.Expect(trial.Status.Proposal).To(haveTag("3"))
 }
 
+func TestAVersionThatHasFailedMakesNoScanNeedless(t *testing.T) {
+	for _, test := range []struct {
+		state           candorv1alpha1.RolloutState
+		pullRequest     candorv1alpha1.PullRequestState
+		scans, proposal string
+	}{
+		{candorv1alpha1.RolloutFailed, "", "3 21", "2"},
+		{candorv1alpha1.RolloutTakenBack, "", "3 21", "2"},
+		{candorv1alpha1.RolloutFailed, candorv1alpha1.PullRequestOpen, "3 21", "3"}, // another namespace closes no pull request
+		{candorv1alpha1.RolloutRunning, "", "3", "3"},
+	} {
+		trial := newTrial([3]string{})
+		trial.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: test.pullRequest, Tag: "3"}
+		trial.Status.Candidates[0].RolloutResult = &candorv1alpha1.RolloutResult{State: test.state}
+
+		g := NewWithT(t)
+		g.Expect(trial.scan()).To(Equal(test.scans), "%v", test)
+		g.Expect(trial.Status.Proposal).To(haveTag(test.proposal), "%v", test)
+	}
+}
+
 func TestAVerdictIsRenewedOnlyIfItCanBeUsed(t *testing.T) {
 	changes := map[string]func(*trial){
 		"unfixed": func(t *trial) { t.Spec.EntriesHash = "other" },

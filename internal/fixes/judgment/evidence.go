@@ -6,6 +6,7 @@ package judgment
 import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // JudgedCommit returns the commit at which the pull request that a status describes changes nothing but the update. The result is empty if
@@ -40,6 +41,11 @@ func (r *Row) followsDecline() bool {
 	_, isDeclined := imageupdate.FindObjectingDecline(r.Update, &r.record, r.Other.Version)
 	isRolledBack := r.record.URL != "" && imageupdate.FindLatestRollback(r.Update) != nil
 	return isDeclined || isRolledBack
+}
+
+// isDeployed reports whether the workloads already have the recorded pull request's version, and have not failed with it.
+func (r *Row) isDeployed() bool {
+	return r.record.URL != "" && rollout.IsDeployed(r.Update, r.Other.Version) && rollout.FindFailure(r.Update) == nil
 }
 
 // lacksEvidence reports whether the recorded pull request is not ready, even if the server has no conflict or failed check.

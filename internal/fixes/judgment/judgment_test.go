@@ -71,6 +71,12 @@ func elsewhere(u *update)   { other(u).PlaceHash = "other" }
 func createdNow(u *update)  { u.CreationTimestamp = metav1.NewTime(noon) }
 func movedOn(u *update)     { other(u).Version = "1.2.1" }
 
+func rolledOut(state candorv1alpha1.RolloutState) change {
+	return func(u *update) {
+		candidate(u).RolloutResult = &candorv1alpha1.RolloutResult{State: state, OtherNamespace: true}
+	}
+}
+
 func young(hours time.Duration) change {
 	return func(u *update) { candidate(u).MinimumAgeTime = metav1.NewTime(noon.Add(hours * time.Hour)) }
 }
@@ -140,6 +146,8 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"MajorUpdate": {{major}, {major, failed}},
 		"DataLoss":    {{harms("Deleted")}, {harms("Unmounted"), fromCandor}, {harms("Deleted"), unconfirmed}, {harms("Deleted"), failed}},
 
+		"RolloutFailed":  {{rolledOut("Failed"), tradeOff}, {rolledOut("Failed"), fromCandor}, {rolledOut("Failed"), unscanned}},
+		"TakenBack":      {{rolledOut("TakenBack"), major}},
 		"ImmutableField": {{harms("Refused")}},
 		"UnknownVersion": {{newDigestOf("latest")}},
 		"UnconfirmedRemovals": {
@@ -150,6 +158,7 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"None": {
 			{},
 			{runsDigestOf("1.1.0")},
+			{rolledOut("Running")},
 			{newDigestOf("17-alpine")},
 			{unscanned, seen(60)},
 			{rejected, stored, obsolete, movedOn, seen(0)},

@@ -10,6 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 const (
@@ -41,7 +42,11 @@ func (r *Row) Step() Phrase {
 
 // Format fills in a text of the row's Rule.
 func (r *Row) Format(text, update string) string {
-	return strings.NewReplacer("{update}", update, "{end}", r.End.UTC().Format(timeFormat)).Replace(text)
+	place := "the cluster"
+	if result := r.scanned().RolloutResult; result != nil && result.OtherNamespace {
+		place = "another namespace"
+	}
+	return strings.NewReplacer("{update}", update, "{place}", place, "{end}", r.End.UTC().Format(timeFormat)).Replace(text)
 }
 
 func phrase(before, after string) func(*Row) Phrase {
@@ -76,6 +81,14 @@ func describeRollback(r *Row) Phrase {
 		step.Detail = imageupdate.DescribeRollback(r.Candidate.Rollback)
 	}
 	return step
+}
+
+func describeBadRollout(r *Row) Phrase {
+	var result *candorv1alpha1.RolloutResult
+	if imageupdate.HasBadRollout(r.Candidate) { // the stored judgment can outlast the result
+		result = r.Candidate.RolloutResult
+	}
+	return Phrase{Before: "Review", After: " before you merge it, because " + rollout.DescribeBadResult(result)}
 }
 
 func describeEarlierDecline(r *Row) Phrase {

@@ -236,3 +236,16 @@ func (r *Row) isTooNew() bool {
 		return !end.IsZero()
 	}
 }
+
+// ListReviews returns a Row for each objection that asks a person to review one of u's candidates, the gravest first.
+func ListReviews(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) []*Row {
+	var rows []*Row
+	for rank, rule := range rules {
+		row := rowOfCandidate(u, "", c, time.Time{})
+		if rule.Objection != "" && rule.Effect == Review && rule.applies(row) {
+			row.setRule(rank)
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}

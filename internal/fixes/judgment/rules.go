@@ -38,7 +38,7 @@ const ReasonEarlierDecline = "EarlierDecline"
 func (e Effect) ForbidsMerge() bool { return e != Allow && e != Review }
 
 // Rule has a test, and all that the outputs print if the test holds. In its texts, {update} stands for a name and a version such as
-// "db 1.2.0", and {end} for the time when the objection ends.
+// "db 1.2.0", {end} for the time when the objection ends, and {place} for the place of a failed rollout.
 type Rule struct {
 	// Objection is empty if the rule is about a stored status instead of a version.
 	Objection candorv1alpha1.Objection
@@ -145,6 +145,11 @@ var rules = []Rule{
 		step:    phrase(doNotMerge, " before Candor has checked it again"),
 	},
 	{
+		Effect: Wait, Reason: candorv1alpha1.ReasonRolloutPending, // the server may not show the merge yet
+		applies: (*Row).isDeployed,
+		step:    phrase("Wait for the rollout of", ", whose version is already in the cluster"),
+	},
+	{
 		Objection: candorv1alpha1.ObjectionRolledBack, Effect: Review, Reason: string(candorv1alpha1.ObjectionRolledBack),
 		applies: func(r *Row) bool { return imageupdate.IsRolledBack(r.Candidate) },
 		step:    describeRollback,
@@ -158,6 +163,20 @@ var rules = []Rule{
 		step:    phrase("Candor does not recommend", ", because a user has closed or reverted an earlier pull request for that version"),
 		Fact:    "was closed or reverted in an earlier pull request",
 		Comment: "Candor does not recommend {update}, because a user has closed or reverted an earlier pull request for it.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionRolloutFailed, Effect: Review, Reason: string(candorv1alpha1.ObjectionRolloutFailed),
+		applies: clusterFound(candorv1alpha1.RolloutFailed),
+		step:    describeBadRollout,
+		Fact:    "has failed in the cluster",
+		Comment: "Review this pull request before you merge it, because {update} has failed in {place}.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionTakenBack, Effect: Review, Reason: string(candorv1alpha1.ObjectionTakenBack),
+		applies: clusterFound(candorv1alpha1.RolloutTakenBack),
+		step:    describeBadRollout,
+		Fact:    "was taken back in another namespace",
+		Comment: "Review this pull request before you merge it, because another namespace has reverted {update}, or has rolled it back.",
 	},
 	{
 		Objection: candorv1alpha1.ObjectionTradeOff, Effect: Review, Reason: candorv1alpha1.ReasonTradeOff, State: candorv1alpha1.UpdateTradeOff,
@@ -232,6 +251,10 @@ var rules = []Rule{
 
 func scanFound(objection candorv1alpha1.Objection) func(*Row) bool {
 	return func(r *Row) bool { return r.scan == objection }
+}
+
+func clusterFound(state candorv1alpha1.RolloutState) func(*Row) bool {
+	return func(r *Row) bool { return r.scanned().RolloutResult != nil && r.scanned().RolloutResult.State == state }
 }
 
 func onCaveat(caveat candorv1alpha1.Caveat, effect Effect, step func(*Row) Phrase) Rule {

@@ -21,6 +21,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // State says who has to act on an update.
@@ -82,6 +83,10 @@ type Step struct {
 	// describes it. Both can be unset.
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
+	// Failure is set if the step is the way back from a failed rollout.
+	Failure *candorv1alpha1.Rollout `json:"-"`
+	// Correction is the later release that the step names, because the Candidate has failed or was taken back. It can be empty.
+	Correction string `json:"-"`
 
 	// lead says what to do with the PullRequest. It is nil if the step is something else.
 	lead Sentences
@@ -143,7 +148,7 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	linked := imageupdate.WithLinkedOffer(u)
 	addresses := listAddresses(u.Status.PullRequest)
 
-	step := stepOf(linked, now)
+	step := stepOf(linked, now).withCorrection(linked)
 	step.body = step.body.withLinks(addresses)
 	step.notes = append(listHarms(linked, step), listNotes(linked, step)...)
 	step.later = describeLater(linked, step)
@@ -158,9 +163,11 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 func stepOf(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	var step Step
 	offer := u.Status.Offer()
-	switch awaited := findAwaited(u); {
+	switch awaited, failure := findAwaited(u), rollout.FindFailure(u); {
 	case HasPullRequest(u):
 		step = stepOfPullRequest(u, now)
+	case failure != nil:
+		step = stepOfFailure(u, failure)
 	case awaited != nil:
 		step = stepOfMinimumAge(u, awaited)
 	case offer != nil:
@@ -170,7 +177,9 @@ func stepOf(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	default:
 		step = preferOpenUpdate(u, stepOfSearch(u))
 	}
-	step.Candidate = cmp.Or(step.Candidate, offer)
+	if step.Failure == nil {
+		step.Candidate = cmp.Or(step.Candidate, offer)
+	}
 	if step.Candidate == nil {
 		return step
 	}

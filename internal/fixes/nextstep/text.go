@@ -91,6 +91,7 @@ func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 		describeChartEdit(s, u.Status.Origin),
 		describeFurtherAdvice(u, s),
 		describeEarlierRollback(u, s),
+		describeRolloutResult(s),
 		describeAge(s.Candidate),
 		describeLeft(s.Candidate),
 		describeBlindSpots(s.Candidate),

@@ -6,6 +6,7 @@ package nextstep
 import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // SummarizeState returns u's status.state, given the reason of its Ready condition.
@@ -15,6 +16,8 @@ func SummarizeState(u *candorv1alpha1.ImageUpdate, reason string) candorv1alpha1
 	isIdleOffer := u.Status.Offer() != nil && !HasPullRequest(u)
 
 	switch {
+	case rollout.FindFailure(u) != nil && !HasPullRequest(u):
+		return candorv1alpha1.UpdateRolloutFailed
 	case isIdleOffer && AwaitsRollout(u):
 		return candorv1alpha1.UpdateMerged
 	case isIdleOffer && u.Status.PullRequest.Declines(u.Status.Offer()):

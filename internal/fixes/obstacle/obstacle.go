@@ -39,6 +39,18 @@ func Of(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Obstacle {
 	return u.Status.Origin.Obstacle
 }
 
+// IsDeployerFailing reports whether the resource that deploys u's workloads has failed itself. A failed source or dependency does not count.
+func IsDeployerFailing(u *candorv1alpha1.ImageUpdate) bool {
+	o := Of(u)
+	if o == nil {
+		return false
+	}
+
+	origin := u.Status.Origin
+	isOrigin := o.Kind == origin.Kind && o.Namespace == origin.Namespace && o.Name == origin.Name
+	return isOrigin && (o.Cause == candorv1alpha1.ObstacleFailed || o.Cause == candorv1alpha1.ObstacleRolledBack)
+}
+
 // IsRoutine reports whether an obstacle is part of each rollout of its origin, and no sign of a problem.
 func IsRoutine(o *candorv1alpha1.Obstacle) bool {
 	return o.Cause == candorv1alpha1.ObstacleManualSync || o.Cause == candorv1alpha1.ObstacleOnlyHooks

@@ -231,7 +231,7 @@ func (f Facts) nextForOpen() Decision {
 		return f.reportOpen()
 	case f.mustReadDisclosure():
 		return Decision{Action: ReadDisclosure}
-	case f.Base.IsUnchanged && !f.mustReviseObstacle() && !f.disclosesTooMuch() && !f.failsRules():
+	case f.Base.IsUnchanged && !f.mustReviseNotes() && !f.disclosesTooMuch() && !f.failsRules():
 		return f.reportOpen()
 	case f.Edit == nil:
 		return Decision{Action: FindEdit}
@@ -283,7 +283,7 @@ func (f Facts) reviewEdit() Decision {
 		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
 	case f.failsRules():
 		return f.replace("a check has failed, and its commit lacks the policy's titlePrefix or signOff")
-	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle(), f.disclosesTooMuch():
+	case HasOutdatedText(f.Update, f.Record), f.mustReviseNotes(), f.disclosesTooMuch():
 		return f.write(Revise, "")
 	case f.Fit == NotCompared:
 		return Decision{Action: Compare}

@@ -99,6 +99,7 @@ type Description struct {
 // Body returns the description of a pull request in Markdown.
 func Body(d Description) string {
 	var b strings.Builder
+	d.writeObjections(&b)
 	d.writeSummary(&b)
 
 	if chart := d.Update.Status.Offer().Chart; chart != nil {
@@ -107,6 +108,7 @@ func Body(d Description) string {
 		d.writeImageChange(&b)
 	}
 
+	d.writeRunning(&b)
 	d.writeWarnings(&b)
 	writeLaterRelease(&b, d.Update)
 	d.writeVulnerabilities(&b)

@@ -23,14 +23,15 @@ func obstacleMarker(u *candorv1alpha1.ImageUpdate) string {
 	return ""
 }
 
-// HasOutdatedObstacle reports whether the body of Candor's own pull request states another obstacle than the ImageUpdate's status.
-func HasOutdatedObstacle(u *candorv1alpha1.ImageUpdate, body string) bool {
+// HasOutdatedNotes reports whether the body of Candor's own pull request differs from the ImageUpdate's status in what no scan decides: the
+// obstacle, the objections, or the rollout in another namespace.
+func HasOutdatedNotes(u *candorv1alpha1.ImageUpdate, r Record, body string) bool {
 	own, _ := splitBody(body)
-	return obstacleLine.FindString(own) != obstacleMarker(u)
+	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksRunning(u, &r, own)
 }
 
-func (f Facts) mustReviseObstacle() bool {
-	return !f.IsAudit && HasOutdatedObstacle(f.Update, f.Pull.Body)
+func (f Facts) mustReviseNotes() bool {
+	return !f.IsAudit && HasOutdatedNotes(f.Update, f.Record, f.Pull.Body)
 }
 
 // writeRollout warns about the workloads that a merge may not reach.

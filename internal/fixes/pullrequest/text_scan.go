@@ -57,9 +57,6 @@ func (d Description) writeSummary(b *strings.Builder) {
 	if note := d.describeUnconfirmed(p); note != "" {
 		fmt.Fprintf(b, "**%s** Check in the publisher's release notes that this version has the fixes.\n\n", note)
 	}
-	if rollback := imageupdate.FindLatestRollback(d.Update); rollback != nil {
-		fmt.Fprintf(b, "**Review this update, because a workload went back from %s.**\n\n", code(cmp.Or(rollback.From.Tag, rollback.From.Digest)))
-	}
 	if imageupdate.IsTradeOff(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** The scan no longer finds %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added, false)

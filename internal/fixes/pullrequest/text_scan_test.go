@@ -34,9 +34,6 @@ func TestASummaryStatesWhatNeedsAReview(t *testing.T) {
 	for name, test := range map[string]struct{ update, want string }{
 		"a plain gain":         {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + "}}", "^\\*\\*In `web 1.0.2`, the scan no longer finds 2"},
 		"unconfirmed removals": {"spec: {image: {repository: web, tag: 1.0.0}}, " + proposal + ", unconfirmed: {total: 1}}}", "(?s)does not confirm.*no longer finds 2"},
-		"an earlier rollback": {
-			"spec: {image: {repository: web, tag: 1.0.0}, rollbacks: [{from: {tag: 1.0.1}}]}, " + proposal + "}}", "went back from `1.0.1`",
-		},
 	} {
 		g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
 		g.Expect(yaml.UnmarshalStrict([]byte("{"+test.update+"}"), u)).To(Succeed(), name)

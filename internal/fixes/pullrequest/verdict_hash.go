@@ -113,9 +113,9 @@ func hashGroup(rows []*judgment.Row) string {
 	return Hash(facts...)
 }
 
-// hashReview changes a comment's hash if the comment asks for a review of other changes.
+// hashReview changes a comment's hash if the comment asks for a review, because of other changes or an earlier decline.
 func hashReview(rows []*judgment.Row, hash string) string {
-	if needsReview(rows) {
+	if needsReview(rows) || findEarlierDecline(rows) != "" {
 		return Hash(hash, "review")
 	}
 	return hash

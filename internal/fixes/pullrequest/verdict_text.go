@@ -20,6 +20,14 @@ func needsReview(rows []*judgment.Row) bool {
 	return isGroup && rows[0].Effect == judgment.Allow
 }
 
+// findEarlierDecline returns the result of describeEarlierDecline if a pull request has no graver objection. rows starts with the gravest.
+func findEarlierDecline(rows []*judgment.Row) string {
+	if rows[0].Effect != judgment.Allow || !rows[0].IsGain() || needsReview(rows) {
+		return ""
+	}
+	return describeEarlierDecline(rows[0].Update, rows[0].Update.Status.PullRequest, rows[0].Other.Version)
+}
+
 // describeExtent returns the paragraph that ends a comment. Other clusters can deploy the same repository, and reach another result.
 func describeExtent(rows []*judgment.Row, cluster string) string {
 	updates := "the updates in this table"
@@ -41,6 +49,8 @@ func describeJudgment(rows []*judgment.Row) string {
 		return "Review all changes before you merge this pull request. Candor may not have checked all of them."
 	case rows[0].Effect == judgment.Allow && !slices.ContainsFunc(rows, (*judgment.Row).IsGain):
 		return "This update is no fix."
+	case findEarlierDecline(rows) != "":
+		return findEarlierDecline(rows)
 	default:
 		return rows[0].Format(rows[0].Comment, code(rows[0].String()))
 	}

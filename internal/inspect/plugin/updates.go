@@ -119,15 +119,16 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[upd
 
 func rankUpdates(_ context.Context, c *cluster) (updateList, error) {
 	var all, current []*candorv1alpha1.Finding
+	failing := triage.FindFailedRollouts(c.Updates)
 	for i := range c.Findings {
 		f := &c.Findings[i]
 		all = append(all, f)
-		if isOpenOrStale(f) {
+		if isOpenOrStale(f) || failing.Has(f) {
 			current = append(current, f)
 		}
 	}
 
-	list := updateList{completed: triage.ListCompletedUpdates(all, c.Time), areFixesOff: c.AreFixesOff(""), lacksPolicies: c.LacksPolicies()}
+	list := updateList{completed: triage.ListCompletedUpdates(c.Updates, all, c.Time), areFixesOff: c.AreFixesOff(""), lacksPolicies: c.LacksPolicies()}
 	for _, u := range list.completed {
 		u.Cluster = c.name
 	}

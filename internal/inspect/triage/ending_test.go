@@ -62,7 +62,7 @@ func TestAnUpdateIsCompletedForADayUnlessItsVulnerabilitiesReturn(t *testing.T) 
 	suppressed := fixedAgo("CVE-1", 1, "suppressed:2")
 	suppressed.Suppressed = true
 
-	completed := ListCompletedUpdates([]*candorv1alpha1.Finding{
+	completed := ListCompletedUpdates(nil, []*candorv1alpha1.Finding{
 		newFindingAfter("web", candorv1alpha1.OutcomeResolved, fixedAgo("CVE-1 CVE-2", 3, "nginx:2")),
 		newFindingAfter("api", open, fixedAgo("CVE-2 CVE-3", 2, "nginx:2"), fixedAgo("CVE-4", 25, "nginx:1")),
 		newFindingAfter("db", open, fixedAgo("CVE-1", 1, "postgres:2"), fixedAgo("CVE-2", 2, ""), suppressed),
@@ -92,4 +92,21 @@ func TestAFixNamesItsExploitFirstAfterTheEvidenceHasLostIt(t *testing.T) {
 	f := newFindingAfter("web", candorv1alpha1.OutcomeStillPresent, fixedAgo("CVE-2", 1, "web:2"), exploit)
 
 	NewWithT(t).Expect(LastFix(f).IDs).To(HaveExactElements("CVE-1", "CVE-2"))
+}
+
+func TestAnUpdateIsNotCompletedWhileItsPodsFail(t *testing.T) {
+	g := NewWithT(t)
+	fixed := newFindingAfter("web", candorv1alpha1.OutcomeResolved, fixedAgo("CVE-1", 3, "nginx:2"))
+	selected := []*candorv1alpha1.Finding{fixed}
+
+	updates := make([]candorv1alpha1.ImageUpdate, 1)
+	updates[0].Namespace = fixed.Namespace
+	updates[0].Status.Rollouts = []candorv1alpha1.Rollout{{
+		Container: candorv1alpha1.AffectedContainer{Finding: fixed.Name}, Tag: "2", State: candorv1alpha1.RolloutFailed,
+	}}
+	g.Expect(ListCompletedUpdates(updates, selected, noon)).To(BeEmpty())
+	g.Expect(ListUpdates(updates, selected, noon)).To(HaveExactElements(HaveField("Message", HavePrefix("Go back"))))
+
+	updates[0].Status.Rollouts[0].State = candorv1alpha1.RolloutRunning
+	g.Expect(ListCompletedUpdates(updates, selected, noon)).To(HaveLen(1))
 }

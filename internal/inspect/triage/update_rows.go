@@ -23,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // UpdateRow is an image or a chart in the list of updates.
@@ -139,7 +140,7 @@ func listUpdates(
 	byKey := map[updateKey]*UpdateRow{}
 	for _, u := range sortManagingFirst(updates) {
 		var own []*candorv1alpha1.Finding
-		for _, c := range u.Spec.Containers {
+		for _, c := range listContainers(u) {
 			if f := byName[types.NamespacedName{Namespace: u.Namespace, Name: c.Finding}]; f != nil {
 				own = append(own, f)
 			}
@@ -161,6 +162,17 @@ func listUpdates(
 	}
 	slices.SortFunc(rows, CompareUpdates)
 	return rows
+}
+
+// listContainers also returns the containers that have lost the vulnerable image, but fail with the new one.
+func listContainers(u *candorv1alpha1.ImageUpdate) []candorv1alpha1.AffectedContainer {
+	containers := slices.Clip(u.Spec.Containers)
+	for _, r := range rollout.ListFailures(u) {
+		if !slices.Contains(containers, r.Container) {
+			containers = append(containers, r.Container)
+		}
+	}
+	return containers
 }
 
 // sortManagingFirst puts the ImageUpdates with an open pull request first. The first ImageUpdate of a Helm release provides the step of its

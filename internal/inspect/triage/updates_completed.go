@@ -9,10 +9,12 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // completedPeriod is the time for which the list of updates names a completed one. The plugin and the page print it as "24 hours".
@@ -34,15 +36,19 @@ type CompletedUpdate struct {
 
 // ListCompletedUpdates returns one element for each image that has fixed vulnerabilities within completedPeriod, the latest first. It omits
 // IDs that are open again, and fixes that name no image. It reads the Findings, because an ImageUpdate does not record why it became
-// obsolete.
-func ListCompletedUpdates(selected []*candorv1alpha1.Finding, now time.Time) []*CompletedUpdate {
+// obsolete. The updates only exclude the workloads whose Pods fail.
+func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*CompletedUpdate {
 	isRecent := func(d candorv1alpha1.EntryDates) bool {
 		return d.FixedBy != "" && now.Sub(d.ClosedTime.Time) <= completedPeriod
 	}
 	byImage := map[string]*CompletedUpdate{}
 	ids := map[string]sets.Set[string]{}
+	failing := FindFailedRollouts(updates)
 
 	for _, f := range selected {
+		if failing.Has(f) {
+			continue
+		}
 		// The history of a replaced Finding continues in its successor, which has the same fixes.
 		if !HasPackages(f) || f.Spec.History == nil || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
 			continue
@@ -66,6 +72,26 @@ func ListCompletedUpdates(selected []*candorv1alpha1.Finding, now time.Time) []*
 		}
 	}
 	return slices.SortedFunc(maps.Values(byImage), CompareCompletedUpdates)
+}
+
+// FailedRollouts has the containers that fail with a new version.
+type FailedRollouts sets.Set[types.NamespacedName]
+
+// FindFailedRollouts returns the containers whose failed rollout still needs a user.
+func FindFailedRollouts(updates []candorv1alpha1.ImageUpdate) FailedRollouts {
+	failed := sets.New[types.NamespacedName]()
+	for i := range updates {
+		for _, r := range rollout.ListFailures(&updates[i]) {
+			failed.Insert(types.NamespacedName{Namespace: updates[i].Namespace, Name: r.Container.Finding})
+		}
+	}
+	return FailedRollouts(failed)
+}
+
+// Has reports whether a Finding is about one of the containers.
+func (r FailedRollouts) Has(f *candorv1alpha1.Finding) bool {
+	_, isFailing := r[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+	return isFailing
 }
 
 // add requires that the calls for one Finding are adjacent.

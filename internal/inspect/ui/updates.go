@@ -127,7 +127,7 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 func (v *view) listCompletedUpdates() []completedUpdate {
 	var rows []completedUpdate
 	for _, x := range v.indexes {
-		for _, u := range triage.ListCompletedUpdates(v.listIncluded(x), v.Now) {
+		for _, u := range triage.ListCompletedUpdates(x.Updates, v.listIncluded(x), v.Now) {
 			row := completedUpdate{CompletedUpdate: u}
 			row.Locations, row.Others = v.locateFirst(x, u.Findings)
 			rows = append(rows, row)

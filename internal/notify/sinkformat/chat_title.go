@@ -31,6 +31,8 @@ func (m Message) title() string {
 		return m.withCluster("Candor is connected to " + m.scope())
 	case m.Kind == KindBudgetExhausted:
 		return m.withCluster("LLM budget exhausted in " + m.scope())
+	case m.Kind == KindUpdates && len(m.Steps) > 0:
+		return m.withCluster(findings.FormatCount(len(m.Steps), "image update") + " failed in " + scope)
 	case m.Kind == KindUpdates:
 		return m.withCluster(m.describeProposals() + " in " + scope)
 	case m.Kind == KindSummary:

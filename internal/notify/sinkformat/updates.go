@@ -46,9 +46,13 @@ func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-// describeUpdates returns the sections for m's image updates.
+// describeUpdates returns the sections for m's image updates. Its Steps are the updates whose rollout has failed.
 func (m Message) describeUpdates(maxItems int) []section {
 	sections := m.describeWithdrawals()
+	for _, failed := range m.Steps {
+		sections = append(sections, m.describeFurtherUpdate(*failed.Update, stepRoom))
+	}
+
 	causes := nextstep.Causes{}
 	groups := m.groupUpdates()
 	for _, group := range groups[:min(len(groups), maxItems)] {

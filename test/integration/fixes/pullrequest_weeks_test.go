@@ -75,7 +75,9 @@ type weeks struct {
 	services []*service
 	// staging and production take their tag from one base.
 	staging, production *service
-	builds              map[string]*build
+	// environments is empty, or has two further workloads with Pods, and a tag each.
+	environments []*service
+	builds       map[string]*build
 	// scannedJobs holds the Jobs that the scanner has seen.
 	scannedJobs   sets.Set[types.UID]
 	isScannerDown bool
@@ -115,7 +117,7 @@ func startWeeks(ctx context.Context, seed uint64) *weeks {
 func newProduct(image string) *product { return &product{image: image, tags: map[string]*build{}} }
 
 func (w *weeks) listWorkloads() []*service {
-	return append(slices.Clip(w.services), w.staging, w.production)
+	return slices.Concat(w.services, []*service{w.staging, w.production}, w.environments)
 }
 
 // pushBuild gives each image the same old build date, so that only the minimum age of new tags holds up a merge.

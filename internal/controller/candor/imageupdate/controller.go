@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/fixes/scan/apiscan"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -59,6 +60,8 @@ type Reconciler struct {
 	judge      judge
 	scans      *scans
 	workers    workers
+	pods       *podReader
+	witnesses  witnesses
 
 	// origins maps originKeys to values for status.origin, and releaseKeys to the ReleaseStates that were recently confirmed.
 	origins *lru.LRUExpireCache
@@ -97,8 +100,15 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	if settings == nil || len(u.Spec.Containers) == 0 {
+	if settings == nil {
+		u.Status.Rollouts, u.Status.FailingWorkloads = nil, nil
 		return r.retire(ctx, u)
+	}
+	if len(u.Spec.Containers) == 0 { // the new version can fail after the vulnerable one has gone
+		recheck := r.pods.record(ctx, u)
+		result, err := r.retire(ctx, u)
+		result.PollAfter = lifecycle.Earliest(result.PollAfter, recheck)
+		return result, err
 	}
 	if settings.Provider != imageupdate.ProviderOf(u) || r.isStarting(settings.Provider) { // the spec follows the settings
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
@@ -107,9 +117,11 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	p := &progress{u: u, settings: settings}
 	for _, step := range []func(context.Context, *progress) error{
 		r.findOrigin,
+		r.recordRollouts,
 		r.skipIgnoredImage,
 		r.skipManagedImage,
 		r.listCandidates,
+		r.applyRolloutResults,
 		r.skipIgnoredRelease,
 		r.judge.trackAdditions,
 		r.dateEarlierOffer,
@@ -136,6 +148,16 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	return conclude(u, p.result), nil
 }
 
+// recordRollouts precedes the search, which drops a chart's candidates once its upgrade has begun.
+func (r *Reconciler) recordRollouts(ctx context.Context, p *progress) error {
+	p.recheck = lifecycle.Earliest(p.recheck, r.pods.record(ctx, p.u))
+	return nil
+}
+
+func (r *Reconciler) applyRolloutResults(ctx context.Context, p *progress) error {
+	return r.witnesses.apply(ctx, p.u)
+}
+
 // silentReasons lists the reasons that cause no event.
 var silentReasons = []string{
 	candorv1alpha1.ReasonScanning, candorv1alpha1.ReasonObsolete, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonImageIgnored,
@@ -150,7 +172,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	return result
 }
 
-// retire withdraws the proposal, and deletes u once it has been obsolete for a while and concerns no open pull request.
+// retire withdraws the proposal, and deletes u once it has been obsolete for a while, unless a pull request or a rollout depends on it.
 func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
 	if err := r.withdraw(ctx, u); err != nil {
 		return lifecycle.SyncResult{}, err
@@ -164,9 +186,15 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 		return conclude(u, result), nil
 	}
 	expiration := ready.LastTransitionTime.Add(obsoleteRetention)
-	if expiration.After(now) {
+	switch {
+	case expiration.After(now):
 		result.PollAfter = expiration.Sub(now)
-	} else if !concernsOpenPullRequest(u) {
+	case concernsOpenPullRequest(u):
+		// The end of the pull request causes the next reconciliation.
+	case rollout.FindFailure(u) != nil, len(r.witnesses.listReaders(ctx, u)) > 0:
+		// The workload still needs a user, or another namespace has yet to decide about the version.
+		result.PollAfter = obsoleteRetention
+	default:
 		err := r.Client.Delete(ctx, u, client.Preconditions{UID: &u.UID, ResourceVersion: &u.ResourceVersion})
 		return lifecycle.SyncResult{Gone: true}, client.IgnoreNotFound(err)
 	}

@@ -44,6 +44,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	options.LogConstructor = lifecycle.LogConstructor(mgr, "imageupdate", "ImageUpdate")
 	err := errors.Join(
 		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
+		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexResult, resultKeys),
 		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
 			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
@@ -54,6 +55,8 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
 			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releases.updatesNextTo),
 				builder.WithPredicates(affectsRelease)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.witnesses.listReaders),
+				builder.WithPredicates(resultsChanged)).
 			WatchesRawSource(source.Func(r.watchScanReports)).
 			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
 				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,
@@ -74,6 +77,8 @@ func (r *Reconciler) assemble() {
 
 	r.workloads = workloadReader{sources}
 	r.releases = releases{client: r.Client}
+	r.witnesses = witnesses{client: r.Client}
+	r.pods = &podReader{Sources: sources, workers: &r.workers, changes: newCache(maxCachedOrigins), observations: newCache(maxCachedOrigins)}
 	r.running = runningImages{Sources: sources, releases: r.releases, cache: newCache(maxCachedNamespaces)}
 	r.registries = registries{client: r.Registry, secrets: r.Secrets, workloads: r.workloads}
 	r.inspector = inspector{registries: r.registries, platforms: r.Platforms, clock: r.Clock, obstacles: newCache(maxCachedOrigins)}
@@ -98,8 +103,10 @@ func (r *Reconciler) assemble() {
 }
 
 // watchScanReports enqueues an ImageUpdate when a report about its Job arrives, and all of them once the reports have been listed.
+// It also starts the handling of changed Pods, which needs the queue too.
 func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	r.workers = workers{lifetime: ctx, queue: queue}
+	r.Cluster.SetPodHandler(r.pods.handleChange)
 
 	enqueue := func(options ...client.ListOption) {
 		for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, options...) {

@@ -4,6 +4,7 @@
 package pullrequest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ func (c *check) annotate(ctx context.Context, result *pullrequest.Result) error 
 	} else if err != nil {
 		result.Message += explainMissing("the labels", err)
 	}
-	if err := c.commentOnCaveat(ctx); err != nil {
+	if err := cmp.Or(c.commentOnCaveat(ctx), c.commentOnObjections(ctx)); err != nil {
 		result.Message += explainMissing("a comment", err)
 	}
 	return nil
@@ -126,6 +127,21 @@ func (c *check) commentOnCaveat(ctx context.Context) error {
 		return err
 	}
 	c.record.CommentedCaveat = c.record.Caveat
+	return nil
+}
+
+func (c *check) commentOnObjections(ctx context.Context) error {
+	text, marker := pullrequest.ObjectionComment(c.facts())
+	if text == "" {
+		return nil
+	}
+
+	isAmong := func(comments []string) bool { return pullrequest.IsLatestObjection(comments, marker) }
+	log := c.log(ctx).WithValues("url", withoutSecrets(c.record.URL), "cause", "its description lacked the current objections")
+	if err := c.addComment(ctx, log, c.record.Number, text, isAmong); err != nil {
+		return err
+	}
+	c.record.CommentedObjection = marker
 	return nil
 }
 

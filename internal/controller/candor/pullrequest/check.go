@@ -23,7 +23,8 @@ const maxSteps = 30
 type check struct {
 	*Reconciler
 	inputs
-	record pullrequest.Record
+	record  pullrequest.Record
+	history pullrequest.History
 	// isPeriodic is true if only the time has made the check due.
 	isPeriodic bool
 	isWoken    bool
@@ -84,7 +85,10 @@ func (c *check) run(ctx context.Context) (*pullrequest.Result, error) {
 func (c *check) performSteps(ctx context.Context) (*pullrequest.Result, error) {
 	for range maxSteps {
 		step := pullrequest.Next(c.facts())
-		if err := c.perform(ctx, step); err != nil {
+		before := c.record
+		err := c.perform(ctx, step)
+		c.history = pullrequest.NoteChange(c.history, before, c.record, c.Clock.Now())
+		if err != nil {
 			return nil, err
 		}
 		switch {

@@ -8,6 +8,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -34,7 +36,9 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -54,8 +58,8 @@ const (
 	maxQueueAge = 5 * time.Second
 )
 
-// Reconciler manages status.pullRequest, status.coupling and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
-// status.pullRequestAttempts and status.declinedVersions.
+// Reconciler manages status.pullRequest with its history, status.coupling and the PullRequest condition of ImageUpdates, and the
+// OperatingPolicy's status.pullRequestAttempts and status.declinedVersions.
 type Reconciler struct {
 	// Client must read its own writes.
 	Client client.Client
@@ -136,6 +140,13 @@ func (in inputs) hash() string {
 		proposed += subject.Version() // it becomes the subject only after a check has stored the pull request that sets it
 	}
 	u, o := in.update, in.operating.Spec
+
+	// A version that appears in the cluster, or leaves it, is the sign of a merge or a revert. So can be a deployer's failure.
+	proposed += strings.Join(rollout.ListDeployed(u), "")
+	if obstacle.IsDeployerFailing(u) {
+		proposed += string(candorv1alpha1.FailureDeployer)
+	}
+
 	return pullrequest.Hash(
 		editVersion, proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry], in.settings.Rules,
 		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit,
@@ -165,7 +176,7 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	c := &check{Reconciler: r, inputs: in, isWoken: isWoken}
+	c := &check{Reconciler: r, inputs: in, history: in.update.Status.PullRequestHistory, isWoken: isWoken}
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 		migrate.PullRequestStatus(&c.record)
@@ -269,6 +280,7 @@ func (c *check) save(ctx context.Context, change func(*candorv1alpha1.ImageUpdat
 		if u.Status.PullRequest = c.record.DeepCopy(); equality.Semantic.DeepEqual(c.record, candorv1alpha1.PullRequestStatus{}) {
 			u.Status.PullRequest = nil
 		}
+		u.Status.PullRequestHistory = slices.Clone(c.history)
 		if change != nil {
 			change(u)
 		}

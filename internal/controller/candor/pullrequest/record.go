@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -106,7 +107,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	case pull.State != forge.Open:
 		c.record = pullrequest.ObserveEnded(c.update, c.record, pull)
 	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen && !pullrequest.NeedsTitle(c.record, pull):
-	case c.base.IsUnchanged && pullrequest.IsAsRecorded(c.record, pull) && !pullrequest.HasOutdatedObstacle(c.update, pull.Body):
+	case c.base.IsUnchanged && pullrequest.IsAsRecorded(c.record, pull) && !pullrequest.HasOutdatedNotes(c.update, c.record, pull.Body):
 	default:
 		if err := c.observeBranch(ctx, pull); err != nil {
 			return err
@@ -114,6 +115,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	}
 	if pull.State == forge.Open {
 		c.record = pullrequest.ObserveTarget(c.record, pull, c.git.Base)
+		c.record.DeployerFailedBefore = obstacle.IsDeployerFailing(c.update)
 	}
 	c.pull = pull
 	if hasNewCommit := c.record.Checks != nil && c.record.Checks.Commit != pull.Commit; hasNewCommit && !c.isOwn() {

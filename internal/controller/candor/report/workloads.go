@@ -32,6 +32,8 @@ var podFields = []string{
 	"metadata.deletionTimestamp", "status.phase", "status.containerStatuses.name", "status.containerStatuses.imageID",
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
 	"spec.containers.name", "spec.containers.image", "spec.initContainers.name", "spec.initContainers.image",
+	"status.containerStatuses.restartCount", "status.containerStatuses.state.waiting.reason",
+	"status.initContainerStatuses.restartCount", "status.initContainerStatuses.state.waiting.reason", "status.startTime", "status.reason",
 }
 
 // moveDelay is how long the changes of a rollout's pods are collected.
@@ -111,6 +113,7 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 	if len(named) == 0 {
 		return
 	}
+	r.Cluster.CallPodHandler(ctx, workload, pod)
 
 	var typed corev1.Pod
 	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(pod.Object, &typed) // The API server has validated the pod.

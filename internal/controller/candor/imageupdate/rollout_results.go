@@ -1,0 +1,91 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
+)
+
+// indexResult indexes ImageUpdates by the digests in their rollout.Results. Most have none.
+const indexResult = "result"
+
+func resultKeys(o client.Object) []string {
+	digests := sets.New[string]()
+	for _, result := range rollout.ListResults(o.(*candorv1alpha1.ImageUpdate)) {
+		digests.Insert(result.Digest)
+	}
+	return digests.UnsortedList()
+}
+
+// witnesses passes the results of rollouts between ImageUpdates.
+type witnesses struct {
+	client client.Reader
+}
+
+// apply gives u's candidates their rolloutResult.
+func (w witnesses) apply(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	digests := sets.New[string]()
+	for i := range u.Status.Candidates {
+		digests.Insert(rollout.ListDigests(u, &u.Status.Candidates[i])...)
+	}
+	if offer := u.Status.Offer(); offer != nil {
+		digests.Insert(rollout.ListDigests(u, offer)...)
+	}
+
+	var others []*candorv1alpha1.ImageUpdate
+	for digest := range digests {
+		var list candorv1alpha1.ImageUpdateList
+		err := w.client.List(ctx, &list, client.MatchingFields{indexResult: digest}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+		if err != nil {
+			return fmt.Errorf("listing the ImageUpdates that have deployed an image: %w", err)
+		}
+		for i := range list.Items {
+			others = append(others, &list.Items[i])
+		}
+	}
+
+	rollout.ApplyResults(u, others)
+	return nil
+}
+
+// listReaders returns the other ImageUpdates that have a candidate about which o has a result.
+func (w witnesses) listReaders(ctx context.Context, o client.Object) []reconcile.Request {
+	witness := o.(*candorv1alpha1.ImageUpdate)
+	results := rollout.ListResults(witness)
+	if len(results) == 0 {
+		return nil
+	}
+
+	var list candorv1alpha1.ImageUpdateList
+	_ = w.client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
+
+	var requests []reconcile.Request
+	for i := range list.Items {
+		u := &list.Items[i]
+		if u.UID != witness.UID && len(u.Spec.Containers) > 0 && rollout.LearnsFrom(u, witness) && rollout.Cites(u, results) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
+		}
+	}
+	return requests
+}
+
+// resultsChanged skips the creation of an ImageUpdate, which has no status then. At the start, all are reconciled anyway.
+var resultsChanged = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before, after := e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate)
+		return !slices.EqualFunc(rollout.ListResults(before), rollout.ListResults(after), rollout.Result.Equal)
+	},
+}

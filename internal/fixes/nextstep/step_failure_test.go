@@ -1,0 +1,62 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package nextstep
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+func TestTheStepFollowsWhatTheClusterHasShown(t *testing.T) {
+	const (
+		crash = "rollouts: [{container: {kind: StatefulSet, name: db}, tag: 1.0.1, digest: a, state: Failed, cause: Crash}], "
+		later = "candidates: [{tag: 1.0.2, verdict: Better, removed: {total: 2}, added: {total: 0}}], "
+
+		merged = "pullRequest: {state: Merged, url: URL, tag: 1.0.1, digest: a}, conditions: [{type: PullRequest, reason: PullRequestMerged}], "
+		open   = "pullRequest: {state: Open, url: URL, tag: 1.0.1, digest: a}, "
+		flux   = "origin: {kind: HelmRelease, name: db, obstacle: {kind: HelmRelease, name: db, cause: RolledBack}}, "
+	)
+	proposal := func(result string) string {
+		return "proposal: {tag: 1.0.1, digest: a, verdict: Better, rolloutResult: " + result + "}"
+	}
+	failed, failedElsewhere := proposal("{state: Failed}"), proposal("{state: Failed, otherNamespace: true}")
+
+	for name, test := range map[string]struct {
+		status string
+		state  State
+		step   string
+	}{
+		"a crash":                   {crash + merged + failed, NeedsPerson, "^Revert URL, or deploy a later release. StatefulSet /db has failed .* crashing"},
+		"a crash with a correction": {crash + merged + later + failed, NeedsPerson, "^Revert URL.* The later release 1.0.2 removes 2"},
+		"a crash without a merge":   {crash + failed, NeedsPerson, "^Go back to the previous version"},
+		"a crash without a Finding": {crash + merged, NeedsPerson, "^Revert URL"},
+		"a failing deployer": {
+			strings.Replace(crash, "Crash", "Deployer", 1) + flux + merged + failed, NeedsPerson, "^Revert URL.* Flux rolled it back",
+		},
+		"a reverted crash": {
+			crash + "pullRequest: {state: Reverted, url: URL, tag: 1.0.1, digest: a, declinedTags: [1.0.1]}, " + failed, Declined, "^A user reverted",
+		},
+		"a version that is starting": {
+			strings.Replace(crash, "Failed", "Starting", 1) + open + proposal("null"), Waiting, "^Wait for the rollout of URL",
+		},
+		"a crash elsewhere":                   {open + failedElsewhere, NeedsPerson, "^Review URL .* has failed in another namespace.$"},
+		"a crash elsewhere with a correction": {open + later + failedElsewhere, NeedsPerson, "1.0.2 removes 2 .* close this one.$"},
+		"a crash elsewhere without Git":       {failedElsewhere, NeedsPerson, "Review the update, because this version has failed in another namespace"},
+		"a revert elsewhere":                  {open + proposal("{state: TakenBack, otherNamespace: true}"), NeedsPerson, "another namespace has reverted"},
+		"a success elsewhere": {
+			open + proposal("{state: Running, otherNamespace: true, time: '2026-11-30T10:00:00Z'}"), Ready, "^Merge URL .* since 2026-11-30 10:00 UTC.$",
+		},
+	} {
+		u := parseUpdate(t, test.status)
+		u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Kind: "StatefulSet", Name: "db"}}
+
+		step := Of(u)
+		NewWithT(t).Expect(step.Describe(noon)).To(MatchRegexp(test.step), name)
+		NewWithT(t).Expect(step.State).To(Equal(test.state), name)
+	}
+}

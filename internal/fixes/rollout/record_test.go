@@ -1,0 +1,288 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+var start = time.Date(2027, time.January, 4, 12, 0, 0, 0, time.UTC)
+
+const oldTag, newTag, laterTag = "1.0.0", "1.0.1", "1.0.2"
+
+func newUpdate(namespace, kind string) *candorv1alpha1.ImageUpdate {
+	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
+	u.Spec.ClusterPolicy = "platform"
+	u.Spec.Image = candorv1alpha1.Artifact{Repository: "web", Tag: oldTag, Digest: "sha256:" + oldTag}
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Kind: kind, Name: "web", Container: "app", Finding: "web"}}
+	for _, tag := range []string{newTag, laterTag} {
+		u.Status.Candidates = append(u.Status.Candidates, candorv1alpha1.Candidate{Tag: tag, Digest: "sha256:" + tag, Verdict: candorv1alpha1.VerdictBetter})
+	}
+	u.Status.SetOffer(u.Status.Candidates[0].DeepCopy())
+	return u
+}
+
+// podSpec describes a Pod whose state began some time ago.
+type podSpec struct {
+	tag, state string
+	age        time.Duration
+}
+
+func (s podSpec) build(now time.Time) *corev1.Pod {
+	since := metav1.NewTime(now.Add(-s.age))
+	pod := &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{CreationTimestamp: since},
+		Spec:       corev1.PodSpec{RestartPolicy: corev1.RestartPolicyAlways, Containers: []corev1.Container{{Name: "app", Image: "web:" + s.tag}}},
+		Status:     corev1.PodStatus{Phase: corev1.PodRunning, StartTime: &since},
+	}
+	status := corev1.ContainerStatus{Name: "app", ImageID: "web@sha256:" + s.tag}
+	wait := func(reason string) { status.State.Waiting = &corev1.ContainerStateWaiting{Reason: reason} }
+
+	switch s.state {
+	case "ready", "unready":
+		status.Ready = s.state == "ready"
+		status.State.Running = &corev1.ContainerStateRunning{StartedAt: since}
+	case "crashing":
+		wait("CrashLoopBackOff")
+		status.RestartCount = 14
+	case "crashed once":
+		wait("CrashLoopBackOff")
+		status.RestartCount = 1
+	case "unpullable":
+		wait("ImagePullBackOff")
+		status.ImageID = ""
+	case "unscheduled":
+		pod.Status = corev1.PodStatus{Phase: corev1.PodPending}
+		return pod
+	case "succeeded":
+		pod.Spec.RestartPolicy, pod.Status.Phase = corev1.RestartPolicyNever, corev1.PodSucceeded
+	case "failed", "evicted":
+		pod.Spec.RestartPolicy, pod.Status.Phase = corev1.RestartPolicyNever, corev1.PodFailed
+		status.State.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, FinishedAt: since}
+		if s.state == "evicted" {
+			pod.Status.Reason = "Evicted"
+		}
+	}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{status}
+	return pod
+}
+
+func observe(u *candorv1alpha1.ImageUpdate, now time.Time, pods ...podSpec) *Observation {
+	o := &Observation{Container: u.Spec.Containers[0], Time: now}
+	for _, pod := range pods {
+		o.Add(pod.build(now))
+	}
+	return o
+}
+
+// summarize returns a text such as "1.0.1 Failed Crash, ended".
+func summarize(u *candorv1alpha1.ImageUpdate) string {
+	var text string
+	for _, r := range u.Status.Rollouts {
+		text += r.Version() + " " + string(r.State)
+		if r.State == candorv1alpha1.RolloutFailed {
+			text += " " + string(r.Cause)
+		}
+		if !r.EndTime.IsZero() {
+			text += ", ended"
+		}
+		text += ";"
+	}
+	return text
+}
+
+func TestRecord(t *testing.T) {
+	type pods = []podSpec
+	const hour = time.Hour
+	old := podSpec{oldTag, "ready", hour}
+	crash, works := podSpec{newTag, "crashing", hour}, podSpec{newTag, "ready", hour}
+
+	for _, c := range []struct {
+		name, kind string
+		// readings are an hour apart.
+		readings []pods
+		want     string
+	}{
+		{"the old image", "Deployment", []pods{{old}}, ""},
+		{"an image that is no candidate", "Deployment", []pods{{{"9.9.9", "crashing", hour}}}, ""},
+		{"a crash beside an old Pod", "StatefulSet", []pods{{old, crash}}, "1.0.1 Failed Crash;"},
+		{"a crash on one node", "DaemonSet", []pods{{works, crash}}, "1.0.1 Failed Crash;"},
+		{"a first back-off", "Deployment", []pods{{old, {newTag, "crashed once", time.Minute}}}, "1.0.1 Starting;"},
+		{"one refused pull", "Deployment", []pods{{old, {newTag, "unpullable", time.Second}}}, "1.0.1 Starting;"},
+		{"lasting refusals", "Deployment", []pods{{old, {newTag, "unpullable", hour}}}, "1.0.1 Failed ImagePull;"},
+		{"a slow start", "StatefulSet", []pods{{old, {newTag, "unready", hour / 2}}}, "1.0.1 Starting;"},
+		{"a start without an end", "StatefulSet", []pods{{old, {newTag, "unready", hour}}}, "1.0.1 Failed Deadline;"},
+		{"a Deployment within its own deadline", "Deployment", []pods{{old, {newTag, "unready", 2 * hour}}}, "1.0.1 Starting;"},
+		{"a lack of nodes", "StatefulSet", []pods{{old, {newTag, "unscheduled", 2 * hour}}}, "1.0.1 Starting;"},
+		{"a Pod that has just become ready", "Deployment", []pods{{{newTag, "ready", time.Second}}}, "1.0.1 Starting;"},
+		{"a canary", "Deployment", []pods{{old, works}}, "1.0.1 Starting;"},
+		{"ready Pods", "Deployment", []pods{{works, works}}, "1.0.1 Running;"},
+		{"a failure between two back-offs", "Deployment", []pods{{crash}, {{newTag, "ready", time.Second}}}, "1.0.1 Failed Crash;"},
+		{"a recovery", "Deployment", []pods{{crash}, {works}}, "1.0.1 Running;"},
+		{"a way back", "Deployment", []pods{{old, crash}, {old}}, "1.0.1 Failed Crash, ended;"},
+		{"a way forward", "Deployment", []pods{{crash}, {{laterTag, "ready", hour}}}, "1.0.1 Failed Crash, ended;1.0.2 Running;"},
+		{"the replacement of the only Pod", "StatefulSet", []pods{{works}, {}}, "1.0.1 Running;"},
+		{"an older failure", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {crash}}, "1.0.1 Starting;"},
+		{"an older failure beside the new one", "StatefulSet", []pods{{{oldTag, "crashing", hour}, crash}}, "1.0.1 Starting;"},
+		{"an older failure that had ended", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {old}, {crash}}, "1.0.1 Failed Crash;"},
+		{"an older failure that the version cures", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {works}}, "1.0.1 Running;"},
+		{"one crashing Pod after a success", "Deployment", []pods{{works, works}, {works, crash}}, "1.0.1 Running;"},
+		{"a short back-off after a success", "Deployment", []pods{{works}, {{newTag, "crashing", time.Second}}}, "1.0.1 Running;"},
+		{"an outage on the first day", "Deployment", []pods{{works}, {crash}}, "1.0.1 Failed Crash;"},
+		{"an outage after the first day", "Deployment", []pods{{{newTag, "ready", 24 * hour}}, {crash}}, "1.0.1 Running;"},
+		{"a failed run", "CronJob", []pods{{{oldTag, "succeeded", 2 * hour}, {newTag, "failed", hour}}}, "1.0.1 Failed Crash;"},
+		{"a run before its retry", "CronJob", []pods{{{newTag, "failed", time.Second}}}, "1.0.1 Starting;"},
+		{"a retry that succeeds", "CronJob", []pods{{{newTag, "failed", 2 * hour}, {newTag, "succeeded", hour}}}, "1.0.1 Running;"},
+		{"an eviction", "CronJob", []pods{{{newTag, "evicted", hour}}}, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			g, u := NewWithT(t), newUpdate("staging", c.kind)
+			for i, reading := range c.readings {
+				now := start.Add(time.Duration(i) * hour)
+				o := observe(u, now, reading...)
+				Record(u, o, now)
+
+				first := u.DeepCopy()
+				Record(u, o, now.Add(time.Minute))
+				g.Expect(u).To(Equal(first), "the same reading has caused a second write")
+			}
+			g.Expect(summarize(u)).To(Equal(c.want))
+		})
+	}
+}
+
+func TestADeploymentsDeadlineCountsOnlyAgainstTheLatestImage(t *testing.T) {
+	g := NewWithT(t)
+	record := func(u *candorv1alpha1.ImageUpdate, pods ...podSpec) string {
+		o := observe(u, start, pods...)
+		o.HasPassedDeadline = true
+		Record(u, o, start)
+		return summarize(u)
+	}
+	unready := podSpec{newTag, "unready", 10 * time.Minute}
+
+	g.Expect(record(newUpdate("staging", "Deployment"), podSpec{oldTag, "ready", time.Hour}, unready)).To(Equal("1.0.1 Failed Deadline;"))
+
+	u := newUpdate("staging", "Deployment")
+	record(u, podSpec{oldTag, "unready", time.Hour})
+	g.Expect(record(u, unready)).To(Equal("1.0.1 Starting;"))
+}
+
+func TestAFailingDeployerCountsOnlyAfterTheMerge(t *testing.T) {
+	old := podSpec{oldTag, "ready", time.Hour}
+	for name, c := range map[string]struct {
+		change func(*candorv1alpha1.ImageUpdateStatus)
+		pods   []podSpec
+		want   string
+	}{
+		"a rollback by Flux":    {func(*candorv1alpha1.ImageUpdateStatus) {}, []podSpec{old}, "1.0.1 Failed Deployer;"},
+		"a slow start":          {func(*candorv1alpha1.ImageUpdateStatus) {}, []podSpec{{newTag, "unready", time.Minute}}, "1.0.1 Starting;"},
+		"an open pull request":  {func(s *candorv1alpha1.ImageUpdateStatus) { s.PullRequest.State = candorv1alpha1.PullRequestOpen }, []podSpec{old}, ""},
+		"an older failure":      {func(s *candorv1alpha1.ImageUpdateStatus) { s.PullRequest.DeployerFailedBefore = true }, []podSpec{old}, ""},
+		"a failing source":      {func(s *candorv1alpha1.ImageUpdateStatus) { s.Origin.Obstacle.Kind = "GitRepository" }, []podSpec{old}, ""},
+		"a suspended deployer":  {func(s *candorv1alpha1.ImageUpdateStatus) { s.Origin.Obstacle.Cause = candorv1alpha1.ObstacleSuspended }, []podSpec{old}, ""},
+		"a chart without offer": {withUpgradingChart, []podSpec{old}, "7.1.0 Failed Deployer;"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := newUpdate("staging", "Deployment")
+			u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestMerged, Tag: newTag, Digest: "sha256:" + newTag}
+			u.Status.Origin = &candorv1alpha1.Origin{Kind: "HelmRelease", Name: "web", Obstacle: &candorv1alpha1.Obstacle{
+				Cause: candorv1alpha1.ObstacleRolledBack, Kind: "HelmRelease", Name: "web",
+			}}
+			c.change(&u.Status)
+
+			Record(u, observe(u, start, c.pods...), start)
+			NewWithT(t).Expect(summarize(u)).To(Equal(c.want))
+		})
+	}
+}
+
+func withUpgradingChart(s *candorv1alpha1.ImageUpdateStatus) {
+	s.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart}
+	s.PullRequest.Tag = "7.1.0"
+	s.Candidates, s.Proposal = nil, nil
+}
+
+func TestAFailureNeedsAUserUntilTheMergeIsReverted(t *testing.T) {
+	g, u := NewWithT(t), newUpdate("staging", "Deployment")
+	old := podSpec{oldTag, "ready", time.Hour}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestMerged, Tag: newTag, Digest: "sha256:" + newTag}
+
+	Record(u, observe(u, start, old, podSpec{newTag, "crashing", time.Hour}), start)
+	Record(u, observe(u, start, old), start)
+	g.Expect(FindFailure(u)).NotTo(BeNil(), "the deployer has undone the rollout, but Git still has the version")
+
+	u.Status.PullRequest.State = candorv1alpha1.PullRequestReverted
+	g.Expect(FindFailure(u)).To(BeNil())
+	g.Expect(ListResults(u)).To(ContainElement(HaveField("State", candorv1alpha1.RolloutFailed)))
+}
+
+func TestAFullListMakesRoomOnlyForAFailure(t *testing.T) {
+	g, u := NewWithT(t), newUpdate("staging", "Deployment")
+	record := func(name, state string) {
+		u.Spec.Containers[0].Name = name
+		Record(u, observe(u, start, podSpec{newTag, state, time.Hour}), start)
+	}
+	for i := range candorv1alpha1.MaxRollouts {
+		record(string(rune('A'+i)), "ready")
+	}
+
+	full := u.DeepCopy().Status
+	record("working", "ready")
+	g.Expect(u.Status).To(Equal(full))
+
+	record("failing", "crashing")
+	g.Expect(u.Status.Rollouts).To(HaveLen(candorv1alpha1.MaxRollouts))
+	g.Expect(FindFailure(u).Container.Name).To(Equal("failing"))
+}
+
+func TestRestartsAndProbesOfTenThousandPodsCauseNoReadingAndNoWrite(t *testing.T) {
+	for name, tag := range map[string]string{"before the update": oldTag, "after the update": newTag} {
+		t.Run(name, func(t *testing.T) {
+			g, u, random := NewWithT(t), newUpdate("production", "Deployment"), rand.New(rand.NewPCG(1, 2))
+			Record(u, observe(u, start, podSpec{tag, "ready", time.Hour}), start)
+			before := u.DeepCopy()
+
+			now := start.Add(time.Hour)
+			o := observe(u, now)
+			for range 10_000 {
+				state := []string{"ready", "unready", "crashed once"}[random.IntN(3)]
+				pod := podSpec{tag, state, time.Duration(random.IntN(600)) * time.Second}.build(now)
+				if MayChange(u, o.Container, pod, now) {
+					t.Fatalf("a Pod that is %s has caused a reading", state)
+				}
+				o.Add(pod)
+			}
+
+			Record(u, o, now)
+			g.Expect(u).To(Equal(before))
+			g.Expect(len(o.groups)).To(BeNumerically("<=", 4), "the memory for an Observation must not grow with the Pods")
+		})
+	}
+}
+
+func TestMayChange(t *testing.T) {
+	g, u := NewWithT(t), newUpdate("staging", "Deployment")
+	mayChange := func(tag, state string) bool {
+		return MayChange(u, u.Spec.Containers[0], podSpec{tag, state, time.Hour}.build(start), start)
+	}
+
+	g.Expect(mayChange(newTag, "unscheduled")).To(BeTrue(), "the proposed image appears")
+	g.Expect(mayChange(oldTag, "crashing")).To(BeTrue(), "the workload fails before its update")
+
+	Record(u, observe(u, start, podSpec{newTag, "unready", time.Second}), start)
+	g.Expect(mayChange(newTag, "unready")).To(BeFalse())
+	g.Expect(mayChange(newTag, "crashing")).To(BeTrue())
+
+	Record(u, observe(u, start, podSpec{newTag, "crashing", time.Hour}), start)
+	g.Expect(mayChange(newTag, "crashing")).To(BeFalse(), "the failure is known")
+}

@@ -1,0 +1,76 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/support/match"
+)
+
+// crashed merges u's pull request, whose version then fails.
+func crashed(u *candorv1alpha1.ImageUpdate) {
+	received := u.Status.NotifiedDigests
+	*u = merged(*u)
+	u.Status.NotifiedDigests = received
+
+	proposal := u.Status.Proposal
+	u.Status.PullRequest.Tag = proposal.Tag
+	u.Status.Rollouts = []candorv1alpha1.Rollout{{
+		Container: candorv1alpha1.AffectedContainer{Kind: "Deployment", Name: "search"}, Tag: proposal.Tag, Digest: proposal.Digest,
+		State: candorv1alpha1.RolloutFailed, Cause: candorv1alpha1.FailureCrash,
+	}}
+}
+
+func TestChatHearsOfAFailureAsFastAsItWasAskedForTheMerge(t *testing.T) {
+	type update = candorv1alpha1.ImageUpdate
+	forgetMessage := func(u *update) { u.Status.NotifiedDigests = nil }
+
+	for name, test := range map[string]struct {
+		change   func(*update)
+		isAtOnce bool
+	}{
+		"a proposal with its own message": {func(*update) {}, true},
+		"a crash that has ended the Finding": {func(u *update) {
+			u.Spec.Containers, u.Status.Proposal = nil, nil
+		}, true},
+		"a proposal in a summary": {forgetMessage, false},
+		"a new exploit in a summary": {func(u *update) {
+			forgetMessage(u)
+			u.Status.Proposal.Urgency = candorv1alpha1.Urgency{Exploited: true, ExploitedDate: noon.Format(time.DateOnly)}
+		}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newBusyChannel(t)
+			u := s.propose("search", 7)
+			s.Expect(s.textAfter(day)).To(ContainSubstring(firstPull))
+
+			crashed(u)
+			test.change(u)
+			wayBack := match.Substrings("Revert "+firstPull, "keeps crashing")
+			if test.isAtOnce {
+				s.Expect(s.textAfter(time.Minute)).To(And(ContainSubstring("1 image update failed"), wayBack))
+			}
+			s.Expect(s.textAfter(time.Minute)).To(BeEmpty())
+
+			if !test.isAtOnce {
+				s.Expect(s.textAfter(day)).To(wayBack)
+			}
+			s.Expect(s.textAfter(day)).NotTo(ContainSubstring("image update failed"))
+		})
+	}
+}
+
+func TestASuccessElsewhereCausesNoMessage(t *testing.T) {
+	s := newBusyChannel(t)
+	u := s.propose("search", 7)
+	s.Expect(s.textAfter(day)).To(ContainSubstring(firstPull))
+
+	u.Status.Proposal.RolloutResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.RolloutRunning, OtherNamespace: true}
+	s.Expect(s.textAfter(time.Minute) + s.textAfter(day)).To(BeEmpty())
+}
