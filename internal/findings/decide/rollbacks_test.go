@@ -243,16 +243,17 @@ func TestARollbackThatGoesFurtherDuringARestartIsNoticed(t *testing.T) {
 
 func TestARebuiltTagIsNoMoveWhileANodeRunsTheEarlierBuildUnderAnotherDigest(t *testing.T) {
 	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	c.runTag(0, "v0", "v0")
+	c.report(0, image("v0", "CVE-1"))
 	c.runPod(0, "old-on-the-node")
 	c.report(0, latest("old", "CVE-1"))
 
-	moved := HaveExactElements(HaveField("Digest", "sha256:new"), HaveField("Digest", "sha256:old"))
 	c.report(0, latest("new", "CVE-1"))
-	g.Expect(c.finding.Spec.Tracking.Images).NotTo(moved)
+	g.Expect(c.finding.Spec.Tracking.Images[0].Digest).To(Equal("sha256:old"))
 
 	c.runPod(0, "new")
 	c.report(0, latest("new", "CVE-1"))
-	g.Expect(c.finding.Spec.Tracking.Images).To(moved)
+	g.Expect(c.finding.Spec.Tracking.Images[0].Digest).To(Equal("sha256:new"))
 }
 
 func TestARecreatedWorkloadWithAnOldImageIsNoRollback(t *testing.T) {
