@@ -16,8 +16,6 @@ metadata:
             "minSeverity": "HIGH",
             "providers": [
               "trivy",
-              "trivy/config",
-              "trivy/rbac",
               "coverage"
             ],
             "pullRequestBudget": null,
@@ -118,8 +116,6 @@ metadata:
             "minSeverity": "HIGH",
             "providers": [
               "trivy",
-              "trivy/config",
-              "trivy/rbac",
               "coverage"
             ]
           }
@@ -385,7 +381,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":{"windowSeconds":86400}}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"mode":"Suggest","scope":"Minor","rules":{"minimumAgeHours":72},"pullRequestBudget":{"windowSeconds":86400}}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/builder: operator-sdk-v1.42.3
@@ -1590,7 +1586,7 @@ spec:
         path: exploitedVulnerabilities
       - description: |-
           exploitedVulnerabilitiesIncomplete is true if exploitedVulnerabilities may omit vulnerabilities or workloads. This happens if there
-          are more than 100 such vulnerabilities, or if a Finding has more than the 10 that it can list. To list all workloads with a
+          are more than 100 such vulnerabilities, or if a Finding has more than the 250 that it can list. To list all workloads with a
           vulnerability, run kubectl candor cve.
         displayName: Exploited vulnerabilities are incomplete
         path: exploitedVulnerabilitiesIncomplete
@@ -1773,8 +1769,8 @@ spec:
         displayName: Pull request
         path: pullRequest
       - description: |-
-          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
-          Obsolete.
+          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, RolloutFailed, Declined, TooNew, NoBetterImage, NoCandidates,
+          Ignored, Unknown or Obsolete.
         displayName: State
         path: state
       - description: |-
@@ -1825,7 +1821,8 @@ spec:
       - description: |-
           driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
           change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
-          --pipeline-drift-policy, which defaults to Correct.
+          --pipeline-drift-policy, which defaults to Correct. That default does not revert a difference that is older than a migration or an
+          adoption, but reports it as with Warn.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
@@ -2179,9 +2176,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
           maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
-          applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
-          approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
-          25.
+          applies to the percentage of collectors that can lose all their attributes, and to each attribute key. Removals that affect fewer than
+          five collectors require approval only if this field is 0 or if all attributes would be removed, or one key from every collector.
+          If this field is 100, approval is never required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -2401,7 +2398,7 @@ spec:
     ### 3. Create the policies
 
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
-    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
+    selects those and the HIGH and CRITICAL ones in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
     images, and proposes better ones. With RHACS, first download the file, change its `providers` to `[rhacs, coverage]`, and
     [add the token for scans](https://github.com/candor-dev/candor/blob/v0.14.0/docs/guides/findings/openshift-scanners.md#scan-fixes).
 

@@ -212,9 +212,9 @@ spec:
                     - PullRequest
                     type: string
                   omitVulnerabilities:
-                    description: omitVulnerabilities controls whether pull requests
-                      omit the IDs and packages of vulnerabilities. Use it for public
-                      repositories.
+                    description: |-
+                      omitVulnerabilities controls whether pull requests omit the IDs, packages and severities of vulnerabilities. If it is unset,
+                      Candor omits them unless the Git server reports the repository as private or internal. False includes them even in a public repository.
                     type: boolean
                   provider:
                     description: |-
@@ -330,7 +330,7 @@ spec:
                       minimumAgeHours:
                         description: |-
                           minimumAgeHours is the age that an image must have before Candor proposes it, unless it removes an exploited vulnerability. The age
-                          counts from when Candor first saw the digest, or from the build date if the digest was there at the first search. Defaults to 0.
+                          counts from when Candor first saw the digest, or from a credible build date if the digest was there at the first search. Defaults to 0.
                         format: int32
                         maximum: 2160
                         minimum: 0

@@ -203,7 +203,7 @@ spec:
                     type: integer
                   exploited:
                     description: |-
-                      exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
+                      exploited lists up to 250 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
                       first. An empty list does not guarantee that no exploits exist. To check whether the exploit data is up to date, see the
                       OperatingPolicy's ExploitDataAvailable condition.
                     items:
@@ -233,7 +233,7 @@ spec:
                       required:
                       - id
                       type: object
-                    maxItems: 10
+                    maxItems: 250
                     type: array
                     x-kubernetes-list-map-keys:
                     - id
@@ -278,7 +278,7 @@ spec:
                   suppressedBy:
                     description: |-
                       suppressedBy lists the names of up to 32 Suppressions that match at least one entry, or fewer if the names are long. Other kinds are
-                      listed as ClusterSuppression/NAME and VEXSource/NAME.
+                      listed as ClusterSuppression/NAME and VEXSource/NAME, and exceptions in RHACS as RHACS/Deferral and RHACS/FalsePositive.
                     items:
                       maxLength: 253
                       type: string
@@ -287,7 +287,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   suppressedExploited:
                     description: |-
-                      suppressedExploited lists up to 25 vulnerabilities that have known exploits and are suppressed, either in every package or with the
+                      suppressedExploited lists up to 250 vulnerabilities that have known exploits and are suppressed, either in every package or with the
                       whole Finding. The most recent additions to the KEV catalog come first.
                     items:
                       description: SuppressedExploit is a suppressed vulnerability
@@ -321,9 +321,9 @@ spec:
                             known to be used in ransomware attacks.
                           type: boolean
                         suppressedBy:
-                          description: suppressedBy names a Suppression that matches
-                            the vulnerability. Other kinds have the form ClusterSuppression/NAME
-                            or VEXSource/NAME.
+                          description: |-
+                            suppressedBy names a Suppression that matches the vulnerability. Other kinds have the form ClusterSuppression/NAME, VEXSource/NAME or
+                            RHACS/EXCEPTION.
                           maxLength: 272
                           minLength: 1
                           type: string
@@ -331,7 +331,7 @@ spec:
                       - id
                       - suppressedBy
                       type: object
-                    maxItems: 25
+                    maxItems: 250
                     type: array
                     x-kubernetes-list-type: atomic
                   suppressedExploitedTotal:
@@ -611,7 +611,13 @@ spec:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
                             format is internal to Candor.
-                          maxLength: 4096
+                          maxLength: 4608
+                          type: string
+                        exception:
+                          description: exception is set if an exception that was approved
+                            in RHACS suppresses the entry. The value is Deferral or
+                            FalsePositive.
+                          maxLength: 64
                           type: string
                         exploited:
                           description: exploited is true if the entry was known to
@@ -854,7 +860,13 @@ spec:
                           description: |-
                             earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
                             format is internal to Candor.
-                          maxLength: 4096
+                          maxLength: 4608
+                          type: string
+                        exception:
+                          description: exception is set if an exception that was approved
+                            in RHACS suppresses the entry. The value is Deferral or
+                            FalsePositive.
+                          maxLength: 64
                           type: string
                         exploited:
                           description: exploited is true if the entry was known to
@@ -1213,6 +1225,11 @@ spec:
                 description: tracking holds the facts that Candor needs to interpret
                   later reports. This field is internal to Candor.
                 properties:
+                  checkSet:
+                    description: checkSet identifies the checks that the scanner ran
+                      when it last reported the failures, if its reports name them.
+                    maxLength: 64
+                    type: string
                   digests:
                     description: digests lists the images in which the entries were
                       last reported. This field is unset if that is only evidence.artifact.
@@ -1418,12 +1435,38 @@ spec:
                       Candor.
                     maxLength: 8192
                     type: string
+                  system:
+                    description: system describes the operating system in which vulnerable
+                      packages were last reported.
+                    properties:
+                      family:
+                        description: family is the name of the distribution, such
+                          as "debian".
+                        maxLength: 256
+                        minLength: 1
+                        type: string
+                      major:
+                        description: major is the release up to its first dot, such
+                          as "12".
+                        maxLength: 256
+                        type: string
+                      unfixed:
+                        description: unfixed is true if a vulnerability in one of
+                          the system's packages had no fixed version.
+                        type: boolean
+                    required:
+                    - family
+                    type: object
                   unfixedRules:
                     description: unfixedRules records the rules that were closed without
                       a fix, so that a later pass fixes them. The format is internal
                       to Candor.
                     maxLength: 8192
                     type: string
+                  unscanned:
+                    description: unscanned is true if the Finding has no current report,
+                      and stays open because a pod runs the image.
+                    type: boolean
                 type: object
               upgradePlan:
                 description: |-

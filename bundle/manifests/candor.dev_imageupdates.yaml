@@ -523,7 +523,8 @@ spec:
                       properties:
                         candidateTime:
                           description: candidateTime is the build date of the candidate.
-                            This field is unset if the image has no credible date.
+                            This field is unset if one of its images has no credible
+                            date.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -552,6 +553,43 @@ spec:
                             to Candor.
                           maxLength: 64
                           type: string
+                        harms:
+                          description: |-
+                            harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                            needs a review.
+                          items:
+                            description: Harm is a change to a resource that loses
+                              data, or that the API server refuses.
+                            properties:
+                              field:
+                                description: field is the path of the immutable field,
+                                  such as spec.selector. It is set if the type is
+                                  Refused.
+                                maxLength: 128
+                                type: string
+                              kind:
+                                description: kind is the kind of the resource.
+                                maxLength: 63
+                                minLength: 1
+                                type: string
+                              name:
+                                description: name is the name of the resource.
+                                maxLength: 253
+                                minLength: 1
+                                type: string
+                              type:
+                                description: type is Deleted, Unmounted or Refused.
+                                maxLength: 32
+                                minLength: 1
+                                type: string
+                            required:
+                            - kind
+                            - name
+                            - type
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
                         images:
                           description: |-
                             images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -628,6 +666,13 @@ spec:
                             as an image in a ConfigMap.
                           maxLength: 512
                           type: string
+                        omittedHarms:
+                          description: omittedHarms is the number of further items
+                            that do not fit in harms.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
                         release:
                           description: |-
                             release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -734,8 +779,8 @@ spec:
                       type: string
                     firstSeenTime:
                       description: firstSeenTime is the time when Candor first saw
-                        the digest. This field is unset if the digest was there at
-                        the first search.
+                        the digest. For a digest from the first search, it is set
+                        only if no build date can be used.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1008,6 +1053,31 @@ spec:
                       required:
                       - time
                       - workload
+                      type: object
+                    rolloutResult:
+                      description: |-
+                        rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                        has taken it back.
+                      properties:
+                        otherNamespace:
+                          description: otherNamespace is true if the result is from
+                            another namespace. Only a failure can be from the ImageUpdate's
+                            own namespace.
+                          type: boolean
+                        state:
+                          description: state is Failed, TakenBack or Running.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time of the failure or the rollback,
+                            or since which the version has been running. This field
+                            is unset if it is unknown.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      required:
+                      - state
                       type: object
                     runningIn:
                       description: |-
@@ -1315,6 +1385,16 @@ spec:
                 maxItems: 10
                 type: array
                 x-kubernetes-list-type: atomic
+              failingWorkloads:
+                description: |-
+                  failingWorkloads lists the workloads that fail with the vulnerable image, such as "Deployment/web". Their failures do not count
+                  against a new version.
+                items:
+                  maxLength: 320
+                  type: string
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -1367,7 +1447,7 @@ spec:
                     properties:
                       cause:
                         description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
-                          Failed, HydrationFailed or RolledBack.
+                          Failed, HydrationFailed, RolledBack or NotReady.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -1627,7 +1707,8 @@ spec:
                     properties:
                       candidateTime:
                         description: candidateTime is the build date of the candidate.
-                          This field is unset if the image has no credible date.
+                          This field is unset if one of its images has no credible
+                          date.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
@@ -1655,6 +1736,42 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
+                      harms:
+                        description: |-
+                          harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                          needs a review.
+                        items:
+                          description: Harm is a change to a resource that loses data,
+                            or that the API server refuses.
+                          properties:
+                            field:
+                              description: field is the path of the immutable field,
+                                such as spec.selector. It is set if the type is Refused.
+                              maxLength: 128
+                              type: string
+                            kind:
+                              description: kind is the kind of the resource.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: name is the name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            type:
+                              description: type is Deleted, Unmounted or Refused.
+                              maxLength: 32
+                              minLength: 1
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          - type
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -1728,6 +1845,13 @@ spec:
                           in a ConfigMap.
                         maxLength: 512
                         type: string
+                      omittedHarms:
+                        description: omittedHarms is the number of further items that
+                          do not fit in harms.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
                       release:
                         description: |-
                           release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -1834,8 +1958,8 @@ spec:
                     type: string
                   firstSeenTime:
                     description: firstSeenTime is the time when Candor first saw the
-                      digest. This field is unset if the digest was there at the first
-                      search.
+                      digest. For a digest from the first search, it is set only if
+                      no build date can be used.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -2107,6 +2231,31 @@ spec:
                     required:
                     - time
                     - workload
+                    type: object
+                  rolloutResult:
+                    description: |-
+                      rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                      has taken it back.
+                    properties:
+                      otherNamespace:
+                        description: otherNamespace is true if the result is from
+                          another namespace. Only a failure can be from the ImageUpdate's
+                          own namespace.
+                        type: boolean
+                      state:
+                        description: state is Failed, TakenBack or Running.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      time:
+                        description: time is the time of the failure or the rollback,
+                          or since which the version has been running. This field
+                          is unset if it is unknown.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - state
                     type: object
                   runningIn:
                     description: |-
@@ -2349,6 +2498,12 @@ spec:
                       in a comment.
                     maxLength: 64
                     type: string
+                  commentedObjection:
+                    description: |-
+                      commentedObjection identifies the objections that Candor last stated in a comment, because it could not edit the description. The
+                      format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   commit:
                     description: commit is the latest commit of the branch when Candor
                       first saw the pull request, or after the server has updated
@@ -2393,6 +2548,11 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  deployerFailedBefore:
+                    description: |-
+                      deployerFailedBefore is true if Flux or Argo CD was already failing when Candor last saw the pull request open. That failure does
+                      not count against the merged version.
+                    type: boolean
                   diff:
                     description: diff shows the lines that the pull request changes.
                     maxLength: 4096
@@ -2456,9 +2616,9 @@ spec:
                           type: string
                         objection:
                           description: |-
-                            objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, RolledBack, Declined, TradeOff, UnconfirmedRemovals, MajorUpdate or None. Conflicts and failed checks are in
-                            status.pullRequest.caveat.
+                            objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, Downgrade, OtherUpdate,
+                            ScanPending, NeedsCRDs, TooNew, RolledBack, Declined, RolloutFailed, TakenBack, TradeOff, DataLoss, ImmutableField,
+                            UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts and failed checks are in status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -2486,6 +2646,13 @@ spec:
                     maxItems: 11
                     type: array
                     x-kubernetes-list-type: atomic
+                  lastPrivateTime:
+                    description: lastPrivateTime is when the Git server last reported
+                      the repository as private or internal. This field is internal
+                      to Candor.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   leftAlone:
                     description: |-
                       leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
@@ -2578,6 +2745,11 @@ spec:
                             pull request's files. The format is internal to Candor.
                           maxLength: 64
                           type: string
+                        preferred:
+                          description: |-
+                            preferred is true if a user has closed another pull request for the version, and has left this one open. It is then the fix, even
+                            if it is a group.
+                          type: boolean
                         scanHash:
                           description: scanHash lets Candor detect that the version
                             has another verdict. The format is internal to Candor.
@@ -2714,6 +2886,41 @@ spec:
                     - startTime
                     type: object
                 type: object
+              pullRequestHistory:
+                description: pullRequestHistory lists the latest changes to the state
+                  of the image's pull requests, oldest first.
+                items:
+                  description: PullRequestEvent records that a pull request has reached
+                    a state.
+                  properties:
+                    state:
+                      description: state is Open, Merged, Reverted, Declined or Closed.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    time:
+                      description: time is the time when Candor saw the state.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    url:
+                      description: url is the address of the pull request.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                    version:
+                      description: version is the tag or the chart version that the
+                        pull request sets.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - state
+                  - time
+                  - url
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               readiness:
                 description: |-
                   readiness has the dated evidence for merging the open pull request. This field is unset if the pull request needs a person or has an
@@ -2815,10 +3022,16 @@ spec:
                       has been deployed again. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  runningTag:
+                    description: |-
+                      runningTag is the release that the running digest is. It differs from spec.image.tag if a newer tag has that digest. Candidates
+                      then follow this tag.
+                    maxLength: 128
+                    type: string
                   variantTag:
                     description: |-
-                      variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
-                      3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
+                      variantTag is a newer tag that differs from the running one in a v, in the number of parts or in the numbers of its suffix, such as
+                      3.4.6-alpine3.21 for 3.4.1-alpine3.19. The difference can select another runtime, so the tag is not a candidate.
                     maxLength: 128
                     type: string
                 required:
@@ -2855,6 +3068,98 @@ spec:
                 required:
                 - retryTime
                 type: object
+              rollouts:
+                description: rollouts lists the candidates that have reached the containers,
+                  and whether they work, oldest first.
+                items:
+                  description: Rollout is the deployment of a candidate to one container.
+                  properties:
+                    cause:
+                      description: cause is Crash, ImagePull, Deadline or Deployer.
+                        It is set together with failureTime.
+                      maxLength: 64
+                      type: string
+                    chartVersion:
+                      description: chartVersion is the version of the Helm chart that
+                        sets the new image, if a chart sets it.
+                      maxLength: 128
+                      type: string
+                    container:
+                      description: container is the container that had the vulnerable
+                        image.
+                      properties:
+                        container:
+                          description: container is the name of the container.
+                          maxLength: 253
+                          type: string
+                        finding:
+                          description: finding is the name of the Finding.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        kind:
+                          description: kind is the kind of the workload.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        name:
+                          description: name is the name of the workload.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                      required:
+                      - finding
+                      - kind
+                      - name
+                      type: object
+                    digest:
+                      description: digest is the digest of the new image.
+                      maxLength: 160
+                      minLength: 1
+                      type: string
+                    endTime:
+                      description: endTime is the time when Candor saw that the workload
+                        has left the version.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    failureTime:
+                      description: failureTime is the time when Candor saw the rollout
+                        fail. It stays if the workload recovers.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    readyTime:
+                      description: readyTime is the time since which the workload
+                        has run the version with ready Pods.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startTime:
+                      description: startTime is the time when Candor first saw the
+                        rollout.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    state:
+                      description: state is Starting, Running or Failed. A failure
+                        ends only when the workload runs the version with ready Pods.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    tag:
+                      description: tag is the tag of the new image.
+                      maxLength: 128
+                      type: string
+                  required:
+                  - container
+                  - digest
+                  - startTime
+                  - state
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               scan:
                 description: scan is the most recent scan of the candidates.
                 properties:
@@ -2935,8 +3240,8 @@ spec:
                 type: string
               state:
                 description: |-
-                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
-                  Obsolete.
+                  state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, RolloutFailed, Declined, TooNew, NoBetterImage, NoCandidates,
+                  Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -3161,7 +3466,8 @@ spec:
                     properties:
                       candidateTime:
                         description: candidateTime is the build date of the candidate.
-                          This field is unset if the image has no credible date.
+                          This field is unset if one of its images has no credible
+                          date.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
@@ -3189,6 +3495,42 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
+                      harms:
+                        description: |-
+                          harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
+                          needs a review.
+                        items:
+                          description: Harm is a change to a resource that loses data,
+                            or that the API server refuses.
+                          properties:
+                            field:
+                              description: field is the path of the immutable field,
+                                such as spec.selector. It is set if the type is Refused.
+                              maxLength: 128
+                              type: string
+                            kind:
+                              description: kind is the kind of the resource.
+                              maxLength: 63
+                              minLength: 1
+                              type: string
+                            name:
+                              description: name is the name of the resource.
+                              maxLength: 253
+                              minLength: 1
+                              type: string
+                            type:
+                              description: type is Deleted, Unmounted or Refused.
+                              maxLength: 32
+                              minLength: 1
+                              type: string
+                          required:
+                          - kind
+                          - name
+                          - type
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -3262,6 +3604,13 @@ spec:
                           in a ConfigMap.
                         maxLength: 512
                         type: string
+                      omittedHarms:
+                        description: omittedHarms is the number of further items that
+                          do not fit in harms.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
                       release:
                         description: |-
                           release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -3368,8 +3717,8 @@ spec:
                     type: string
                   firstSeenTime:
                     description: firstSeenTime is the time when Candor first saw the
-                      digest. This field is unset if the digest was there at the first
-                      search.
+                      digest. For a digest from the first search, it is set only if
+                      no build date can be used.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -3641,6 +3990,31 @@ spec:
                     required:
                     - time
                     - workload
+                    type: object
+                  rolloutResult:
+                    description: |-
+                      rolloutResult is set if the candidate has failed in the cluster, or if another namespace of the same ClusterSignalPolicy runs it or
+                      has taken it back.
+                    properties:
+                      otherNamespace:
+                        description: otherNamespace is true if the result is from
+                          another namespace. Only a failure can be from the ImageUpdate's
+                          own namespace.
+                        type: boolean
+                      state:
+                        description: state is Failed, TakenBack or Running.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      time:
+                        description: time is the time of the failure or the rollback,
+                          or since which the version has been running. This field
+                          is unset if it is unknown.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - state
                     type: object
                   runningIn:
                     description: |-

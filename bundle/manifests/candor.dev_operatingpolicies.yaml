@@ -636,7 +636,7 @@ spec:
               exploitedVulnerabilitiesIncomplete:
                 description: |-
                   exploitedVulnerabilitiesIncomplete is true if exploitedVulnerabilities may omit vulnerabilities or workloads. This happens if there
-                  are more than 100 such vulnerabilities, or if a Finding has more than the 10 that it can list. To list all workloads with a
+                  are more than 100 such vulnerabilities, or if a Finding has more than the 250 that it can list. To list all workloads with a
                   vulnerability, run kubectl candor cve.
                 type: boolean
               observedGeneration:

@@ -327,6 +327,11 @@ spec:
                             maxItems: 5000
                             type: array
                             x-kubernetes-list-type: atomic
+                          program:
+                            description: program is the main module of the Go program
+                              that the statement is about.
+                            maxLength: 512
+                            type: string
                           repositoryURL:
                             description: repositoryURL is the image's registry and
                               path.

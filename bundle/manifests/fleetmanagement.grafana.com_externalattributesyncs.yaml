@@ -127,9 +127,9 @@ spec:
                 default: 25
                 description: |-
                   maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
-                  applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
-                  approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
-                  25.
+                  applies to the percentage of collectors that can lose all their attributes, and to each attribute key. Removals that affect fewer than
+                  five collectors require approval only if this field is 0 or if all attributes would be removed, or one key from every collector.
+                  If this field is 100, approval is never required. Defaults to 25.
                 format: int32
                 maximum: 100
                 minimum: 0

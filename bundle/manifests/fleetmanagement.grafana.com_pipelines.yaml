@@ -132,7 +132,8 @@ spec:
                 description: |-
                   driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
                   change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
-                  --pipeline-drift-policy, which defaults to Correct.
+                  --pipeline-drift-policy, which defaults to Correct. That default does not revert a difference that is older than a migration or an
+                  adoption, but reports it as with Warn.
                 enum:
                 - Correct
                 - Warn
@@ -250,11 +251,46 @@ spec:
                       and after its collector stops. Candor removes an error when the pipeline changes, when the collector reports another result, or when
                       a new collector runs the pipeline in place of the stopped one. If the collector is deleted or no longer matches, a result from
                       another collector also removes the error. An error with several suspects waits for a stopped collector only until one of
-                      them changes. After a restart of Candor, a change to any of that collector's pipelines counts.
+                      them changes.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
                       properties:
+                        attribution:
+                          description: |-
+                            attribution names the pipelines that can have caused the error, so that Candor still has them after a restart. This field is
+                            internal to Candor.
+                          properties:
+                            collectorID:
+                              description: collectorID is the ID of a collector whose
+                                reports have led to the attribution.
+                              maxLength: 512
+                              type: string
+                            pipelineIDs:
+                              description: pipelineIDs lists the IDs of the pipelines
+                                in Fleet Management.
+                              items:
+                                maxLength: 512
+                                type: string
+                              maxItems: 100
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startTime:
+                              description: startTime is the time of the first heartbeat
+                                with the error.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          required:
+                          - pipelineIDs
+                          type: object
+                        checksum:
+                          description: |-
+                            checksum is set if the text is hidden. It is one byte of the text's hash, which distinguishes errors but is too short to confirm a
+                            guess of the text. This field is internal to Candor.
+                          maxLength: 2
+                          type: string
                         collectors:
                           description: collectors is the number of collectors that
                             report the error.
@@ -267,9 +303,14 @@ spec:
                             that reports the error.
                           maxLength: 512
                           type: string
+                        foreign:
+                          description: foreign is true if a pipeline of another namespace
+                            can have caused the error. This field is internal to Candor.
+                          type: boolean
                         message:
-                          description: message is the text of the error, as reported
-                            by the collectors.
+                          description: |-
+                            message is the text of the error, as reported by the collectors. If a pipeline of another namespace can be the cause, or if a
+                            TenantPolicy applies and another pipeline can be the cause, Candor hides the text.
                           maxLength: 512
                           type: string
                         suspects:
@@ -320,6 +361,13 @@ spec:
                     maximum: 2147483647
                     minimum: 0
                     type: integer
+                  supersededTime:
+                    description: |-
+                      supersededTime is the latest heartbeat of the silent collectors whose errors have ended with a change. It keeps those errors from
+                      returning after a restart. This field is internal to Candor.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   unattributed:
                     description: |-
                       unattributed is the number of matched collectors whose configuration failed to load with an error that Candor attributes to
@@ -332,11 +380,46 @@ spec:
                     description: |-
                       unattributedErrors lists up to three errors that Candor attributes to another pipeline or to none, most frequent first. An error
                       remains after a failed poll. If its collector has stopped, the error remains until one of the collector's pipelines changes, or the
-                      collector is replaced or deleted. If a TenantPolicy hides the error, Candor waits only for the example collector.
+                      collector is replaced or deleted.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
                       properties:
+                        attribution:
+                          description: |-
+                            attribution names the pipelines that can have caused the error, so that Candor still has them after a restart. This field is
+                            internal to Candor.
+                          properties:
+                            collectorID:
+                              description: collectorID is the ID of a collector whose
+                                reports have led to the attribution.
+                              maxLength: 512
+                              type: string
+                            pipelineIDs:
+                              description: pipelineIDs lists the IDs of the pipelines
+                                in Fleet Management.
+                              items:
+                                maxLength: 512
+                                type: string
+                              maxItems: 100
+                              minItems: 1
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            startTime:
+                              description: startTime is the time of the first heartbeat
+                                with the error.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          required:
+                          - pipelineIDs
+                          type: object
+                        checksum:
+                          description: |-
+                            checksum is set if the text is hidden. It is one byte of the text's hash, which distinguishes errors but is too short to confirm a
+                            guess of the text. This field is internal to Candor.
+                          maxLength: 2
+                          type: string
                         collectors:
                           description: collectors is the number of collectors that
                             report the error.
@@ -349,9 +432,14 @@ spec:
                             that reports the error.
                           maxLength: 512
                           type: string
+                        foreign:
+                          description: foreign is true if a pipeline of another namespace
+                            can have caused the error. This field is internal to Candor.
+                          type: boolean
                         message:
-                          description: message is the text of the error, as reported
-                            by the collectors.
+                          description: |-
+                            message is the text of the error, as reported by the collectors. If a pipeline of another namespace can be the cause, or if a
+                            TenantPolicy applies and another pipeline can be the cause, Candor hides the text.
                           maxLength: 512
                           type: string
                         suspects:
@@ -489,6 +577,11 @@ spec:
                 description: id is the ID of the pipeline in Fleet Management.
                 maxLength: 512
                 type: string
+              inherited:
+                description: |-
+                  inherited is true from a migration or an adoption until the pipeline first matches the spec. In that time, Candor reverts a
+                  difference only if spec.driftPolicy is Correct. This field is internal to Candor.
+                type: boolean
               managedElsewhere:
                 description: managedElsewhere is set while a Pipeline in another cluster
                   manages the pipeline with this name.

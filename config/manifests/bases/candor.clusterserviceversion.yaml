@@ -609,9 +609,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
           maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
-          applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
-          approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
-          25.
+          applies to the percentage of collectors that can lose all their attributes, and to each attribute key. Removals that affect fewer than
+          five collectors require approval only if this field is 0 or if all attributes would be removed, or one key from every collector.
+          If this field is 100, approval is never required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -1050,8 +1050,8 @@ spec:
         displayName: Pull request
         path: pullRequest
       - description: |-
-          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, Declined, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or
-          Obsolete.
+          state is Scanning, Proposed, TradeOff, PullRequestOpen, Merged, RolloutFailed, Declined, TooNew, NoBetterImage, NoCandidates,
+          Ignored, Unknown or Obsolete.
         displayName: State
         path: state
       - description: |-
@@ -1305,7 +1305,7 @@ spec:
         path: exploitedVulnerabilities
       - description: |-
           exploitedVulnerabilitiesIncomplete is true if exploitedVulnerabilities may omit vulnerabilities or workloads. This happens if there
-          are more than 100 such vulnerabilities, or if a Finding has more than the 10 that it can list. To list all workloads with a
+          are more than 100 such vulnerabilities, or if a Finding has more than the 250 that it can list. To list all workloads with a
           vulnerability, run kubectl candor cve.
         displayName: Exploited vulnerabilities are incomplete
         path: exploitedVulnerabilitiesIncomplete
@@ -1444,7 +1444,8 @@ spec:
       - description: |-
           driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
           change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
-          --pipeline-drift-policy, which defaults to Correct.
+          --pipeline-drift-policy, which defaults to Correct. That default does not revert a difference that is older than a migration or an
+          adoption, but reports it as with Warn.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
