@@ -9,7 +9,7 @@ import (
 )
 
 // KindRHACS is the kind of the rules that stand for exceptions in RHACS. No resource defines them: the report marks each entry that an
-// exception covers, so these rules select nothing themselves, and never expire.
+// exception covers, so these rules select nothing themselves, and have no expiration.
 const KindRHACS = "RHACS"
 
 var exceptionRules = Rules{

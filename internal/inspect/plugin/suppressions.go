@@ -83,7 +83,7 @@ func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 	const unknown = "<unknown>"
 	rows := [][]string{{"NAMESPACE", "SOURCE", "FINDINGS", "EXPLOITED", "EXPIRES", "COVERS", "REASON"}}
 	for _, e := range exceptions {
-		expires := formatExpiration(e.ExpirationTime, e.EndsWithFix)
+		expires := formatExpiration(e.ExpirationTime, e.EndsWithFix, e.EndsInScanner)
 		if e.Reason == "" {
 			expires = unknown
 		}
@@ -131,19 +131,21 @@ func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1
 			exploited = "yes"
 		}
 		rows = append(rows, []string{
-			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime, d.EndsWithFix), cmp.Or(d.Justification, "<none>"),
-			findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
+			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime, d.EndsWithFix, d.EndsInScanner),
+			cmp.Or(d.Justification, "<none>"), findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
 		})
 	}
 	return printTable(cmd.OutOrStdout(), withoutEmpty(rows, "EXPLOITED"))
 }
 
-func formatExpiration(t time.Time, endsWithFix bool) string {
+func formatExpiration(t time.Time, endsWithFix, endsInScanner bool) string {
 	switch {
 	case !t.IsZero():
 		return t.UTC().Format(time.RFC3339)
 	case endsWithFix:
 		return "on fix"
+	case endsInScanner:
+		return "see RHACS"
 	default:
 		return "never"
 	}

@@ -32,6 +32,8 @@ type Decision struct {
 	IsExploited    bool      `json:"exploited,omitempty"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
+	// EndsInScanner is true for an exception in RHACS, whose end Candor does not know in advance.
+	EndsInScanner bool `json:"-"`
 }
 
 // ListDecisions returns every active rule that suppresses each of a Finding's selected entries, and the reasons why the result may be
@@ -63,7 +65,7 @@ func newDecision(e findings.Entry, m suppression.Match) Decision {
 	d := Decision{
 		ID: e.ID, Package: e.Package, Installed: e.Installed, Source: m.Rule.Kind + "/" + m.Rule.Name, IsExploited: e.Exploit != nil,
 		ExpirationTime: m.Rule.Expiration.UTC(), Justification: string(m.Rule.Spec.Justification), Reason: m.Rule.Spec.Reason,
-		EndsWithFix: m.Rule.Spec.UntilFixAvailable,
+		EndsWithFix: m.Rule.Spec.UntilFixAvailable, EndsInScanner: m.Rule.Kind == suppression.KindRHACS,
 	}
 	if m.Statement != nil {
 		d.Author, d.Justification, d.Reason = m.Rule.Source.Status.Author, m.Statement.Justification, m.Statement.Reason

@@ -103,6 +103,8 @@ type Exception struct {
 	Exploited []string `json:"exploited,omitempty"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
+	// EndsInScanner is true for an exception in RHACS, whose end Candor does not know in advance.
+	EndsInScanner bool `json:"-"`
 }
 
 // suppressedMessage matches the message of the Suppressed condition if a ClusterSuppression covers the whole Finding.
@@ -226,6 +228,7 @@ func describeRule(r *suppression.Rule) Exception {
 	}
 	if r.Kind == suppression.KindRHACS {
 		e.Covers = append(e.Covers, "the CVEs that RHACS marks")
+		e.EndsInScanner = true
 	}
 	add := func(prefix string, values ...string) {
 		if text := strings.Join(values, ","); text != "" {

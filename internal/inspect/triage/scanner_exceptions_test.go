@@ -30,5 +30,6 @@ func TestAnExceptionInRHACSIsNamedForTheTimeInWhichItApplied(t *testing.T) {
 func TestAnExceptionInRHACSIsListedWithItsFindings(t *testing.T) {
 	f := webFinding(withEvidence("suppressed: 1, suppressedBy: [RHACS/Deferral], suppressedExploited: [{id: A, suppressedBy: RHACS/Deferral}]"))
 	NewWithT(t).Expect(RuleSet{}.ListExceptions(nil, []candorv1alpha1.Finding{*f}, noon)).To(ConsistOf(And(
-		HaveField("Name", "Deferral"), HaveField("Findings", 1), HaveField("Exploited", ConsistOf("A")), HaveField("Covers", Not(BeEmpty())))))
+		HaveField("Name", "Deferral"), HaveField("Findings", 1), HaveField("Exploited", ConsistOf("A")), HaveField("Covers", Not(BeEmpty())),
+		HaveField("EndsInScanner", true))))
 }
