@@ -194,6 +194,7 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 
 	It("rescans the running image if a candidate has another CVE, and keeps its deferral in RHACS 4.10", func(ctx SpecContext) {
 		s.central.SetModel(rhacsserver.RecordPerDigest)
+		s.disclose(critical("CVE-2099-0003"), "web:1.0.0") // the deferred CVE is no reason for an update
 		running := s.images["web:1.0.0"]
 		s.deferrals = []rhacsserver.Deferral{{CVE: cve, Image: running.Image}}
 		s.serve(rhacsserver.NoFault)
