@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -47,7 +48,7 @@ func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (
 	if workload == nil {
 		return nil, ignoreProblem(err)
 	}
-	if imageupdate.MayBeStandIn(u) && workload.GetLabels()["app.kubernetes.io/component"] == "injected-image" {
+	if imageupdate.MayBeStandIn(u) && coverage.IsStandIn(workload) {
 		return &imageupdate.Owner{Kind: c.Kind, Namespace: u.Namespace, Name: c.Name, IsInjector: true}, nil
 	}
 

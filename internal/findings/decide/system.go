@@ -13,20 +13,13 @@ import (
 // The report about an image whose system the scanner cannot read looks like that about a clean one. A removal that is unconfirmed before
 // an update is therefore no fix after its rollout.
 
-// mayHideSystem reports whether all entries for system packages have vanished in a way that a rebuild does not explain. A rebuild keeps
-// the major release, and clears no vulnerability that has no fix. A move to another distribution replaces all packages.
+// mayHideSystem reports whether the new image's system may be unread. A move to another distribution replaces all of its packages.
 func (s *step) mayHideSystem() bool {
 	former := s.spec.Tracking.System
-	if former.Family == "" || slices.ContainsFunc(s.reported, isInSystem) {
-		return false
-	}
-	return slices.ContainsFunc(s.Reports(), func(r findings.Report) bool {
-		isLikeRebuild := r.OSMajor == former.Major && !former.Unfixed
-		return r.OSFamily == former.Family && !isLikeRebuild
+	return former.Family != "" && slices.ContainsFunc(s.Reports(), func(r findings.Report) bool {
+		return r.OSFamily == former.Family && r.MayHideSystem(former)
 	})
 }
-
-func isInSystem(e findings.Entry) bool { return e.Part == findings.PartOS }
 
 // trackSystem sets next.Tracking.System. The other fields must already have their new values.
 func (s *step) trackSystem(next *candorv1alpha1.Finding, v verdict) {
@@ -36,9 +29,8 @@ func (s *step) trackSystem(next *candorv1alpha1.Finding, v verdict) {
 
 	var system candorv1alpha1.ScannedSystem
 	for _, r := range s.Reports() {
-		if r.OSFamily != "" && slices.ContainsFunc(r.Entries, isInSystem) {
-			hasNoFix := slices.ContainsFunc(r.Entries, func(e findings.Entry) bool { return isInSystem(e) && e.Fixed == "" })
-			system = candorv1alpha1.ScannedSystem{Family: r.OSFamily, Major: r.OSMajor, Unfixed: hasNoFix}
+		if found, isVulnerable := r.VulnerableSystem(); isVulnerable && found.Family != "" {
+			system = found
 			break
 		}
 	}

@@ -58,24 +58,15 @@ func fixesExploitedLibrary(c candorv1alpha1.Candidate) bool {
 // withUnconfirmed returns the report about the new image. If all entries for system packages have vanished in a way that a rebuild does not
 // explain, the result has them again.
 func (c Comparison) withUnconfirmed() *findings.Report {
-	if slices.ContainsFunc(c.Report.Entries, isInSystem) {
+	if former, wasVulnerable := c.Baseline.Report.VulnerableSystem(); !wasVulnerable || !c.Report.MayHideSystem(former) {
 		return c.Report
 	}
 
-	vanished := slices.DeleteFunc(slices.Clone(c.Baseline.Report.Entries), func(e findings.Entry) bool { return !isInSystem(e) })
-	// A rebuild explains the removals only if each of them had a fix, and the system has the same major version.
-	hadNoFix := slices.ContainsFunc(vanished, func(e findings.Entry) bool { return e.Fixed == "" })
-	hasOtherRelease := c.Report.OSMajor != c.Baseline.Report.OSMajor // this also works if the scanner omits the entries without a fix
-	if !hadNoFix && !hasOtherRelease {
-		return c.Report
-	}
-
+	vanished := slices.DeleteFunc(slices.Clone(c.Baseline.Report.Entries), func(e findings.Entry) bool { return !e.IsInSystem() })
 	report := *c.Report
 	report.Entries = slices.Concat(report.Entries, vanished)
 	return &report
 }
-
-func isInSystem(e findings.Entry) bool { return e.Part == findings.PartOS }
 
 func withoutIDs(entries, omitted []findings.Entry) []findings.Entry {
 	ids := sets.New[string]()

@@ -181,7 +181,7 @@ func TestHidingSystemEntriesNeverMakesACandidateWin(t *testing.T) {
 		rival := judgeFrom(minRank, running, "rival", publish("12"))
 		truth := publish([]string{"12", "13"}[random.IntN(2)])
 		hidden := *truth
-		hidden.Entries = slices.DeleteFunc(slices.Clone(truth.Entries), isInSystem)
+		hidden.Entries = slices.DeleteFunc(slices.Clone(truth.Entries), findings.Entry.IsInSystem)
 
 		hadNoFix := strings.Contains(strings.Join(present, " "), "unfixed")
 		ruleApplies := hadNoFix || truth.OSMajor != running.OSMajor

@@ -65,7 +65,7 @@ var _ = Describe("The coverage provider after an upgrade", func() {
 		}
 		Advance(ctx, Options.EvidenceGrace+coverageInterval)
 		for _, w := range lost {
-			Eventually(w.State).WithContext(ctx).Should(Equal("Stale"))
+			Eventually(w.Read).WithContext(ctx).WithArguments("trivy", "app").Should(HaveField("Spec.Tracking.Unscanned", true))
 		}
 		p.Update(ctx, func(spec *ClusterPolicySpec) { spec.Providers = []string{"trivy", "coverage"} })
 		p.WaitForStatus(ctx, HaveField("Coverage", Not(BeNil())))

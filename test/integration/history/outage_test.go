@@ -141,4 +141,17 @@ func TestAnUpgradeReopensTheStaleFindingsOfRunningImagesWithOneMessageForEachSin
 	c.Expect(c.news(time.Hour)).To(HaveExactElements(And(ContainSubstring(flaw), ContainSubstring("overdue"))))
 	c.Expect(hook.requests - before).To(Equal(1))
 	c.Expect(list[*candorv1alpha1.Finding](c.api.stored)).To(HaveEach(HaveField("Status.VerificationOutcome", Satisfy(verify.IsOpen))))
+
+	// The Pods of a CronJob come and go.
+	for _, pod := range pods {
+		c.api.remove(pod)
+	}
+	c.runFor(3 * day)
+	for _, pod := range pods {
+		c.api.stored.put(pod)
+	}
+	c.stopManager(0)
+	before = hook.requests
+	c.Expect(c.news(time.Hour)).To(BeEmpty(), "a further return is no news")
+	c.Expect(hook.requests).To(Equal(before))
 }

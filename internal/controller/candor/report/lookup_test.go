@@ -22,12 +22,14 @@ import (
 // podServer has every workload, and one Pod with the image ID.
 type podServer struct {
 	imageID  string
+	labels   map[string]string
 	listErr  error
 	requests int
 }
 
-func (s *podServer) Get(context.Context, client.ObjectKey, client.Object, ...client.GetOption) error {
+func (s *podServer) Get(_ context.Context, _ client.ObjectKey, workload client.Object, _ ...client.GetOption) error {
 	s.requests++
+	workload.SetLabels(s.labels)
 	return nil
 }
 
@@ -35,6 +37,18 @@ func (s *podServer) List(_ context.Context, list client.ObjectList, _ ...client.
 	s.requests++
 	list.(*corev1.PodList).Items = []corev1.Pod{{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{ImageID: s.imageID}}}}}
 	return s.listErr
+}
+
+func TestOnlyALabeledCronJobStandsForThePodsOfOtherWorkloads(t *testing.T) {
+	g, server := NewWithT(t), &podServer{imageID: "proxy@sha256:old"}
+	r := &Reconciler{Cluster: reportstore.NewCluster(nil, nil, server, clocktesting.NewFakeClock(time.Now()))}
+	cronJob := &lookup{ctx: t.Context(), r: r, id: findings.Identity{Namespace: "mesh", Kind: "CronJob", Name: "proxy"}}
+	g.Expect(cronJob.IsInjected([]string{"sha256:old"})).To(BeFalse())
+	g.Expect(server.requests).To(Equal(1), "no Pods are listed")
+
+	server.labels = map[string]string{"app.kubernetes.io/component": "injected-image"}
+	g.Expect(cronJob.IsInjected([]string{"sha256:old"})).To(BeTrue())
+	g.Expect(cronJob.IsInjected([]string{"sha256:older"})).To(BeFalse())
 }
 
 func TestTheWorkloadsOfANamespaceShareAListOfPodsThatIsRecentEnough(t *testing.T) {
