@@ -183,7 +183,7 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 
 		By("losing the export for hours")
 		s.central.Set(rhacsserver.DatabaseDown)
-		await(ctx, 10*time.Minute, s.findings).Should(ContainElement(HaveField("Spec.Observed", candorv1alpha1.OutcomeStale)))
+		await(ctx, 10*time.Minute, s.findings).Should(ContainElement(HaveField("Spec.Tracking.Unscanned", true)))
 		s.awaitExports(ctx)
 		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("State", "open")))
 
