@@ -41,10 +41,12 @@ func (s *step) lastKnownIDs() []history.Item {
 		return nil
 	}
 
-	closing := policy.ParseSelection(s.spec.Selection)
+	// A scan also closes an ID as OutOfPolicy if it lowers the rating. That ID stays closed, because its record has the earlier rating.
+	filter, narrowed := policy.ParseSelection(s.spec.Selection), policy.NarrowingTime(s.spec.Selection)
 	return slices.DeleteFunc(slices.Clone(s.knownIDs()), func(item history.Item) bool {
-		wasRatedLower := closing != nil && closing.Matches(item.Entry()) // The record has the earlier rating.
-		return item.Outcome != candorv1alpha1.OutcomeOutOfPolicy || wasRatedLower
+		isRecordSelected := filter != nil && filter.Matches(item.Entry())
+		wasClosedByScan := isRecordSelected || item.ClosedTime.Time.Before(narrowed)
+		return item.Outcome != candorv1alpha1.OutcomeOutOfPolicy || wasClosedByScan
 	})
 }
 

@@ -200,6 +200,7 @@ func TestAMissingReportReopensNothingThatTheScannerHasClosed(t *testing.T) {
 			c := newRunningSet(t, "CVE-1")
 			c.report(0, latest("old", entries...))
 			c.deleteReport(0)
+			c.advance(day)
 			policies := c.policies
 			c.policies = nil
 			c.reconcile()

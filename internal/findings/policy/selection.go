@@ -43,12 +43,21 @@ func (f Filter) NextSelection(stored string, now time.Time) string {
 
 // EarlierSelection returns the wider filter that the one in spec.selection has recently replaced, or nil.
 func EarlierSelection(text string, now time.Time) *Filter {
-	values, _ := url.ParseQuery(text)
-	narrowed, _ := strconv.ParseInt(values.Get("narrowed"), 10, 64)
-	if now.Sub(time.Unix(narrowed, 0)) > narrowingWindow {
+	if now.Sub(NarrowingTime(text)) > narrowingWindow {
 		return nil
 	}
+	values, _ := url.ParseQuery(text)
 	return ParseSelection(values.Get("earlier"))
+}
+
+// NarrowingTime returns the time when the filter in spec.selection replaced a wider one, or the zero time.
+func NarrowingTime(text string) time.Time {
+	values, _ := url.ParseQuery(text)
+	narrowed, err := strconv.ParseInt(values.Get("narrowed"), 10, 64)
+	if err != nil {
+		return time.Time{}
+	}
+	return time.Unix(narrowed, 0)
 }
 
 func (f Filter) values() url.Values {
