@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // UpdateStep is a row about an update of a Finding's image. Its Result is "yes" if Candor has not recorded the time.
@@ -112,7 +113,7 @@ func listRollouts(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) []ha
 
 	for _, r := range u.Status.Rollouts {
 		if r.Container.Finding == f.Name {
-			add(r.FailureTime, "Failed", fmt.Sprintf("The rollout of %s failed (%s).", r.Version(), r.Cause))
+			add(r.FailureTime, "Failed", fmt.Sprintf("The rollout of %s failed, because %s.", r.Version(), rollout.DescribeCause(r.Cause)))
 			add(r.ReadyTime, "Deployed", fmt.Sprintf("All Pods were ready with %s.", r.Version()))
 		}
 	}
