@@ -160,6 +160,15 @@ func TestADigestThatDiffersFromTheScannersDeniesAFixOnlyIfItProvesAnotherBuild(t
 	}
 }
 
+func TestARescanDescribesAnImageThatRunsUnderTheNodesDigest(t *testing.T) {
+	c := newWorkload(t, "StatefulSet")
+	c.runPod(0, "old-amd64")
+	c.report(0, latest("old", "CVE-1"))
+	c.report(0, latest("old", "CVE-1:LOW"))
+
+	NewWithT(t).Expect(c.finding.Spec).To(And(HaveField("Observed", outOfPolicy), HaveField("ObservedReason", BeEmpty())))
+}
+
 func TestARebuildOfTheFixedTagUndoesNoFix(t *testing.T) {
 	c := newRunningSet(t, "CVE-1")
 	c.runTag(0, "new", "new")

@@ -52,7 +52,8 @@ func (s *step) checkPods(isProofNeeded bool) {
 		started := reader.StartedContainers(pods)
 		s.containers = append(s.containers, started...)
 		s.running.Insert(s.RunningImages(started)...)
-		gap := s.CheckPods(s.Type, pods, named, isProofNeeded, earlier...)
+		unknown := slices.DeleteFunc(slices.Clone(pods), s.runsRecordedImage)
+		gap := s.CheckPods(s.Type, unknown, named, isProofNeeded, earlier...)
 		switch {
 		case s.gap == nil:
 			s.gap = gap
@@ -69,6 +70,14 @@ func (s *step) checkPods(isProofNeeded bool) {
 	if s.gap == nil && hasUnreadyPod && !hasReadyPod && s.awaitsFix() {
 		s.gap = &reader.Gap{IsStillRunning: true, Message: "No Pod with the new image is ready. If the Pods keep failing, revert the change."}
 	}
+}
+
+// runsRecordedImage reports whether a Pod has the ID by which the nodes are known to run an image that the reports describe.
+func (s *step) runsRecordedImage(pod corev1.Pod) bool {
+	digest := reader.RunningDigest(&pod, s.ID.Container)
+	return slices.ContainsFunc(s.spec.Tracking.ImageIDs, func(image candorv1alpha1.ImageID) bool {
+		return image.ID == digest && s.HasScanned(image.ScannedDigest)
+	})
 }
 
 // awaitsFix reports whether the reports about another image could close some of the Finding's vulnerabilities.
