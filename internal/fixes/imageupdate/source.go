@@ -48,9 +48,11 @@ func IsSourceOf(repository, source string) bool {
 	image := strings.Split(simplify(repository), "/")
 	namespaces, imageName := image[:len(image)-1], image[len(image)-1]
 
-	// A team's image is often named like its base, so the owner must match too. Docker's official images have no owner in their names.
-	hasOwner := len(namespaces) > 0 && !slices.Contains(namespaces, "library")
-	if hasOwner && !slices.Contains(namespaces, owner) {
+	// A team's image is often named like its base, as nginx-proxy is, so the owner must match too.
+	switch {
+	case len(namespaces) == 0: // the name has no owner, as is common in ECR
+		return imageName == projectName
+	case !slices.Contains(namespaces, owner) && !slices.Contains(namespaces, "library"): // Docker's official images have no owner
 		return false
 	}
 

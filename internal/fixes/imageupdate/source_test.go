@@ -38,6 +38,7 @@ func TestTheSourceOfABaseIsNotThatOfTheImage(t *testing.T) {
 		"cache/shop/web shop/web": true, "argoproj/argocd argoproj/argo-cd": true, "library/nginx nginx/docker-nginx": true,
 		"shop/web chainguard-images/images": false, "shop/web shop/base": false, "shop/nginx nginx/docker-nginx": false,
 		"web nginx/docker-nginx": false, "library/ghost nodejs/docker-node": false, "shop/web shop": false,
+		"python-worker docker-library/python": false, "nginx nginx/docker-nginx": false,
 	} {
 		repository, project, _ := strings.Cut(pair, " ")
 		NewWithT(t).Expect(IsSourceOf(repository, "https://github.com/"+project)).To(Equal(want), pair)
