@@ -31,6 +31,8 @@ const (
 	fieldStorage = "spec.resources.requests.storage"
 	// fieldClusterIP keeps its value if an update omits it.
 	fieldClusterIP = "spec.clusterIP"
+	// fieldVersions must keep the storage version.
+	fieldVersions = "spec.versions"
 )
 
 const rbacGroup = "rbac.authorization.k8s.io"
@@ -80,7 +82,7 @@ var ImmutableKinds = []ImmutableKind{
 	},
 	{Group: "networking.k8s.io", Kind: "IngressClass", Fields: []string{"spec.controller"}},
 	{Group: "node.k8s.io", Kind: "RuntimeClass", Fields: []string{"handler"}},
-	{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition", Fields: []string{"spec.scope", "spec.names.kind"}},
+	{Group: "apiextensions.k8s.io", Kind: "CustomResourceDefinition", Fields: []string{"spec.scope", "spec.names.kind", fieldVersions}},
 }
 
 // HashImmutable returns the value of Object.Immutable for a resource that is not recreated.
@@ -112,6 +114,10 @@ func (k ImmutableKind) hash(r Resource, field string) string {
 		value = fields[key]
 	}
 
+	if field == fieldVersions { // the schemas are large, and can change
+		return listVersions(value)
+	}
+
 	switch value = k.withoutDefaults(key, value); {
 	case value == nil:
 		return ""
@@ -122,6 +128,22 @@ func (k ImmutableKind) hash(r Resource, field string) string {
 		encoded, _ := json.Marshal(value)
 		return HashValue(string(encoded))
 	}
+}
+
+// listVersions returns the names of a CRD's versions, separated by spaces. The storage version comes first.
+func listVersions(versions any) string {
+	var names []string
+	items, _ := versions.([]any)
+	for _, item := range items {
+		version, _ := item.(map[string]any)
+		name, _ := version["name"].(string)
+		if isStorage, _ := version["storage"].(bool); isStorage {
+			names = slices.Insert(names, 0, name)
+		} else {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, " ")
 }
 
 // withoutDefaults returns nil for a value that is empty or the default.
@@ -196,6 +218,9 @@ func isRefused(field string, old, updated map[string]string) bool {
 		oldSize, _ := resource.ParseQuantity(before)
 		newSize, _ := resource.ParseQuantity(after)
 		return newSize.Cmp(oldSize) < 0
+	case fieldVersions: // only the cluster shows whether an earlier version is still stored
+		stored, _, _ := strings.Cut(before, " ")
+		return stored != "" && !slices.Contains(strings.Fields(after), stored)
 	case fieldClusterIP:
 		return after != "" && after != before
 	default:

@@ -30,6 +30,8 @@ const (
 	sampleWorkload = "selector: {matchLabels: {a: b}}, " + samplePod
 	sampleVolume   = "accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, "
 	sampleBinding  = "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: first}, subjects: []"
+	sampleSchema   = "schema: {openAPIV3Schema: {type: object}}"
+	servedVersion  = "{name: v1beta1, served: true, storage: false, " + sampleSchema + "}"
 )
 
 var (
@@ -122,8 +124,15 @@ var immutableSamples = []immutableSample{
 	{
 		"apiextensions.k8s.io/v1", "CustomResourceDefinition", "samples.example.com",
 		"spec: {group: example.com, scope: Namespaced, names: {kind: Sample, plural: samples}, " +
-			"versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}",
-		[]fieldChange{{"spec.scope", "Namespaced", "Cluster"}, {"spec.names.kind", "Sample", "Other"}, {"", "object", "object, description: new"}},
+			"versions: [" + servedVersion + ", {name: v1, served: true, storage: true, " + sampleSchema + "}]}",
+		[]fieldChange{
+			{"spec.scope", "Namespaced", "Cluster"},
+			{"spec.names.kind", "Sample", "Other"},
+			{"spec.versions", "name: v1,", "name: v2,"},
+			{"", servedVersion + ", ", ""},
+			{"", "storage: true", "storage: false, " + sampleSchema + "}, {name: v2, served: true, storage: true"},
+			{"", "object", "object, description: new"},
+		},
 	},
 }
 
