@@ -12,12 +12,15 @@ import (
 )
 
 // findUpgrades is like findNewerTags, but starts from the release that the running digest is, whatever its tag.
-func findUpgrades(
+func (r *Reconciler) findUpgrades(
 	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
 ) (search, error) {
-	running, err := findRunningTag(ctx, repository, u)
+	running, err := r.findRunningTag(ctx, repository, u)
 	if err != nil {
 		return search{}, err
+	}
+	if running == "" {
+		return findNewerTags(ctx, repository, u, settings)
 	}
 
 	actual := *u
@@ -28,10 +31,15 @@ func findUpgrades(
 	return found, err
 }
 
-// findRunningTag compares the digests only once, because a digest stays the same release.
-func findRunningTag(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate) (string, error) {
+// findRunningTag compares the digests only once, because a digest stays the same release. It returns an empty string if no workload pins
+// the digest. The tag has then selected the image, and most tags that were pushed again would cost all requests in vain.
+func (r *Reconciler) findRunningTag(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate) (string, error) {
 	if last := u.Status.RegistryCheck; last != nil && last.RunningTag != "" {
 		return imageupdate.RunningImage(u).Tag, nil
+	}
+
+	if isPinned, err := r.workloads.isPinned(ctx, u); err != nil || !isPinned {
+		return "", err
 	}
 
 	tags, _, err := repository.ListTags(ctx)

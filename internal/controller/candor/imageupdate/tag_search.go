@@ -55,7 +55,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	err := r.registries.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
 		started := repository.Join(shared)
 		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
-			found, err = findUpgrades(ctx, repository, u, settings)
+			found, err = r.findUpgrades(ctx, repository, u, settings)
 		} else {
 			found, err = findRebuild(ctx, repository, u, started)
 		}
