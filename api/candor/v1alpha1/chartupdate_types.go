@@ -66,6 +66,10 @@ type ChartUpdate struct {
 	// +kubebuilder:validation:MaxLength=512
 	NotCompared string `json:"notCompared,omitempty"`
 
+	// resourcesCompared is true if Candor has looked for harms. A pull request is not ready to merge before that.
+	// +optional
+	ResourcesCompared bool `json:"resourcesCompared,omitempty"`
+
 	// harms lists the resources whose data the version loses, and then those that the API server refuses to change. Such a version
 	// needs a review.
 	// +optional

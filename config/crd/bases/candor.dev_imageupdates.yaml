@@ -682,6 +682,11 @@ spec:
                           description: repository is the URL of the chart repository.
                           maxLength: 2048
                           type: string
+                        resourcesCompared:
+                          description: resourcesCompared is true if Candor has looked
+                            for harms. A pull request is not ready to merge before
+                            that.
+                          type: boolean
                         step:
                           description: step is Patch, Minor, SkipsMinor or Major.
                             It describes the way from currentVersion to version.
@@ -1861,6 +1866,10 @@ spec:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
                         type: string
+                      resourcesCompared:
+                        description: resourcesCompared is true if Candor has looked
+                          for harms. A pull request is not ready to merge before that.
+                        type: boolean
                       step:
                         description: step is Patch, Minor, SkipsMinor or Major. It
                           describes the way from currentVersion to version.
@@ -3620,6 +3629,10 @@ spec:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
                         type: string
+                      resourcesCompared:
+                        description: resourcesCompared is true if Candor has looked
+                          for harms. A pull request is not ready to merge before that.
+                        type: boolean
                       step:
                         description: step is Patch, Minor, SkipsMinor or Major. It
                           describes the way from currentVersion to version.

@@ -91,10 +91,20 @@ func (s State) withVersions(o Outcome, hasReleaseChanged bool) State {
 		}
 	}
 	isProposed := func(c candorv1alpha1.Candidate) bool { return imageupdate.IsSame(&c, s.Proposal) }
-	if !hasReleaseChanged || slices.ContainsFunc(next.Candidates, isProposed) {
+	switch i := slices.IndexFunc(next.Candidates, isProposed); {
+	case i >= 0:
+		next.Proposal = withHarms(*s.Proposal, next.Candidates[i].Chart)
+	case !hasReleaseChanged:
 		next.Proposal = s.Proposal
 	}
 	return next
+}
+
+// withHarms gives a proposal the harms that a search has found. They must not wait for the scans of the other candidates.
+func withHarms(proposal candorv1alpha1.Candidate, found *candorv1alpha1.ChartUpdate) *candorv1alpha1.Candidate {
+	chart := *proposal.Chart
+	chart.ResourcesCompared, chart.Harms, chart.OmittedHarms = found.ResourcesCompared, found.Harms, found.OmittedHarms
+	return new(imageupdate.KeepVerdict(proposal, &chart))
 }
 
 func (s State) withTags(awaitsGit bool) State {

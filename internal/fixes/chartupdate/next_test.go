@@ -76,3 +76,18 @@ func TestASearchWithoutGitIsRepeatedOnceWhenGitRecovers(t *testing.T) {
 		g.Expect(HasGitRecovered(after)).To(BeFalse(), "%+v", outcome)
 	}
 }
+
+func TestAProposalGetsTheHarmsOfALaterSearchAtOnce(t *testing.T) {
+	g := NewWithT(t)
+	proposal := candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "1.0.1"}}
+	status := &candorv1alpha1.ImageUpdateStatus{
+		Proposal: &proposal, RegistryCheck: &candorv1alpha1.RegistryCheck{ChartState: candorv1alpha1.ChartReproduced},
+	}
+
+	found := *proposal.DeepCopy()
+	found.Chart.ResourcesCompared = true
+	found.Chart.Harms = []candorv1alpha1.Harm{{Type: candorv1alpha1.HarmDeleted, Kind: "Namespace", Name: "jobs"}}
+
+	g.Expect(Next(status, Outcome{IsListed: true, Candidates: []candorv1alpha1.Candidate{found}}).Proposal).To(Equal(&found))
+	g.Expect(proposal.Chart.Harms).To(BeEmpty())
+}

@@ -79,6 +79,8 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 		next.Message = "A tag no longer refers to the scanned image."
 	case isContradicted(u, c):
 		next.Message = "The latest search or scan no longer supports this version."
+	case c.Chart != nil && !c.Chart.ResourcesCompared: // an earlier release has found the version, and no search has succeeded since
+		next.Message = "Candor has not compared the resources of this chart version yet. If that lasts, see the ChartAvailable condition."
 	case c.ScanTime.IsZero():
 		next.Message = "The image awaits its next scan."
 	case !now.Before(scanEnd):
@@ -99,6 +101,9 @@ func hashCandidate(c *candorv1alpha1.Candidate) string {
 	fields := []string{c.Version(), fmt.Sprint(c.ScanTime.Unix())}
 	for _, change := range imageupdate.Changes(candorv1alpha1.Artifact{}, *c) {
 		fields = append(fields, change.To.Digest)
+	}
+	if c.Chart != nil { // a check from before the comparison must not outlast it, and supports no merge
+		fields = append(fields, fmt.Sprint(c.Chart.ResourcesCompared))
 	}
 	return imageupdate.Hash(fields...)
 }

@@ -124,3 +124,18 @@ func TestAnOfferIsNotReadyOnceItsCandidateHasAnotherResult(t *testing.T) {
 		g.Expect(IsTagCheckDue(u, FindClaimed(u), noon)).To(BeFalse(), name)
 	}
 }
+
+func TestAChartIsNotReadyBeforeItsResourcesAreCompared(t *testing.T) {
+	g := NewWithT(t)
+	ofChart := func(u *update) {
+		candidate(u).Chart = &candorv1alpha1.ChartUpdate{Name: "web", CurrentVersion: "1.0.0", Version: "1.2.0"}
+	}
+	u := newUpdate("shop/web", fromCandor, ofChart, stored, scannedAgo(time.Hour), checked(0, TagCheck{}))
+	g.Expect(ReadRecorded(u).At(noon).Reason).To(Equal(ReasonUnconfirmed))
+	g.Expect(IsTagCheckDue(u, candidate(u), noon)).To(BeFalse())
+
+	candidate(u).Chart.ResourcesCompared = true
+	g.Expect(IsTagCheckDue(u, candidate(u), noon)).To(BeTrue())
+	checked(0, TagCheck{})(u)
+	g.Expect(ReadRecorded(u).At(noon).Effect).To(Equal(Allow))
+}

@@ -15,10 +15,13 @@ import (
 )
 
 // Confirm records a check of the tag at the given time, if u's pull request could be ready and has no such record. A scan without a date
-// gets that time too.
+// gets that time too, and a chart's resources count as compared.
 func Confirm(u *candorv1alpha1.ImageUpdate, now time.Time) {
 	if claimed := judgment.FindClaimed(u); claimed != nil && u.Status.Readiness == nil {
 		claimed.ScanTime = cmp.Or(claimed.ScanTime, metav1.NewTime(now))
+		if claimed.Chart != nil {
+			claimed.Chart.ResourcesCompared = true
+		}
 
 		searched := u.DeepCopy() // most fixtures omit the candidates
 		searched.Status.Candidates = []candorv1alpha1.Candidate{*claimed}

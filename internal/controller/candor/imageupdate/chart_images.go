@@ -134,7 +134,8 @@ func newChartCandidate(
 		Verdict: version.Verdict, Message: findings.Clean(version.Message, 512),
 		Chart: &candorv1alpha1.ChartUpdate{
 			Name: found.Name, Repository: found.Repository, Release: found.Release, CurrentVersion: found.CurrentVersion, Version: version.Version,
-			Step: version.Step, Images: images, Harms: version.Harms, OmittedHarms: version.OmittedHarms,
+			Step: version.Step, Images: images,
+			ResourcesCompared: len(images) > 0, Harms: version.Harms, OmittedHarms: version.OmittedHarms,
 		},
 	}
 	if c.Verdict == candorv1alpha1.VerdictSkipped {
