@@ -98,7 +98,7 @@ func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which Candor lists all collectors in Fleet Management. The minimum is 1s.")
 	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum number of characters in a remote attribute value, from 1 to 1024.")
 	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", true, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match the policy's spec.namespaceSelector.")
-	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", true, "Reject a PipelineDiscovery or CollectorDiscovery that targets another namespace, unless the user can create Pipelines or Collectors in that namespace.")
+	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", true, "Reject a PipelineDiscovery or CollectorDiscovery that targets another namespace, unless the user can create Pipelines or Collectors in that namespace. Also reject a PipelineDiscovery unless the user can get Pipelines in all namespaces.")
 	o.Sources.addFlags(fs)
 }
 

@@ -50,7 +50,7 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 		return o, err
 	}
 	o.Access = uncached
-	o.AllowsAnyTarget = !options.AuthorizeDiscoveries
+	o.AllowsAnyDiscovery = !options.AuthorizeDiscoveries
 	if f.tenancy == nil {
 		return o, nil
 	}

@@ -282,14 +282,18 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		env, target := start(ctx)
 		user := newEditor(ctx, "carl", env.namespace)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, "", nil, nil))).Should(Succeed(), "the discovery's own namespace")
-		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, env.namespace))()).To(Succeed(), "the discovery's own namespace, set explicitly")
+		Expect(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, env.namespace, nil, nil))()).To(Succeed(), "the discovery's own namespace, set explicitly")
 		err := dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))()
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(match.Substrings("spec.targetNamespace: Forbidden: carl", "create collectors", target)))
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(MatchError(match.Substrings("create pipelines", target)))
 		grantEdit(ctx, "carl", target)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))).Should(Succeed())
-		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
+
+		By("importing pipelines, which can be those of any namespace")
+		pipelines := examplePipelineDiscovery(env.namespace, target)
+		Expect(dryRunCreate(ctx, user, pipelines)()).To(MatchError(ContainSubstring("get pipelines in all namespaces")))
+		Eventually(dryRunCreate(ctx, newEditor(ctx, "carl"), pipelines)).Should(Succeed())
 	})
 
 	It("is allowed if the check is disabled", func(ctx SpecContext) {

@@ -39,7 +39,7 @@ type targetAccess[T client.Object] struct {
 // authorizer returns a function that checks the requesting user's permission in a discovery's target namespace. The function rejects the
 // discovery if the permission is missing or cannot be verified. If the check is disabled, authorizer returns nil.
 func (a targetAccess[T]) authorizer(o Options) authorizeFunc[T] {
-	if o.Access == nil || o.AllowsAnyTarget {
+	if o.Access == nil || o.AllowsAnyDiscovery {
 		return nil
 	}
 	return func(ctx context.Context, old, obj T) (field.ErrorList, error) {

@@ -21,6 +21,8 @@ type Originals interface {
 	FindOriginal(ctx context.Context, original pipelines.Original) (pipelines.Owner, error)
 }
 
+var readAllPipelines = fleetPermission("get", "pipelines", "", "")
+
 // secretAuthorizer returns a check that the author of a sync's source may read its Secret. That author chooses the server that receives the
 // Secret's contents.
 func secretAuthorizer(o Options) authorizeFunc[*fleetmanagementv1alpha1.ExternalAttributeSync] {
@@ -39,9 +41,23 @@ func secretAuthorizer(o Options) authorizeFunc[*fleetmanagementv1alpha1.External
 	}
 }
 
+// importAuthorizer returns a check that the author of a PipelineDiscovery may read all Pipelines. A discovery copies the pipelines of every
+// namespace, including those that are created later.
+func importAuthorizer(o Options) authorizeFunc[*fleetmanagementv1alpha1.PipelineDiscovery] {
+	if o.Access == nil || o.AllowsAnyDiscovery {
+		return nil
+	}
+	return func(ctx context.Context, old, d *fleetmanagementv1alpha1.PipelineDiscovery) (field.ErrorList, error) {
+		if old != nil && equality.Semantic.DeepEqual(old.Spec, d.Spec) {
+			return nil, nil
+		}
+		return require(ctx, o.Access, readAllPipelines, specPath, "request a ClusterRole for that, because a discovery copies the pipelines of all namespaces")
+	}
+}
+
 // mirrorAuthorizer returns a check that the author of a mirror may read the Pipeline whose contents the mirror would show.
 func mirrorAuthorizer(o Options) authorizeFunc[*fleetmanagementv1alpha1.Pipeline] {
-	if o.Access == nil || o.Originals == nil {
+	if o.Access == nil {
 		return nil
 	}
 	return func(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline) (field.ErrorList, error) {
@@ -50,12 +66,15 @@ func mirrorAuthorizer(o Options) authorizeFunc[*fleetmanagementv1alpha1.Pipeline
 		if !pipelines.IsMirror(p) || isUnchanged {
 			return nil, nil
 		}
+		if o.Originals == nil { // the mirror would show its original unchecked once the controller is enabled
+			return require(ctx, o.Access, readAllPipelines, specPath, "ask an administrator to enable the Pipeline controller, which finds the original of a read-only copy")
+		}
 
 		ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
 		defer cancel()
 
 		// The manager, administrators and most GitOps tools may read every Pipeline, so their requests do not depend on Fleet Management.
-		_, mayReadAll, err := review(ctx, o.Access, fleetPermission("get", "pipelines", "", ""))
+		_, mayReadAll, err := review(ctx, o.Access, readAllPipelines)
 		if err != nil || mayReadAll {
 			return nil, err
 		}

@@ -78,7 +78,7 @@ func TestASyncUsesOnlyASecretThatItsAuthorMayRead(t *testing.T) {
 		"removed Secret":    {old: newSync(cmdb, "charts", "1h"), obj: newSync(other, "", "1h")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			v := externalAttributeSyncValidator(Options{Access: readsOwn, AllowsAnyTarget: true})
+			v := externalAttributeSyncValidator(Options{Access: readsOwn, AllowsAnyDiscovery: true})
 			expectRefusal(NewWithT(t), validate(requestFrom(t, "ann"), v, test.old, test.obj), test.want)
 		})
 	}
@@ -99,34 +99,63 @@ func TestAMirrorShowsOnlyAPipelineThatItsAuthorMayRead(t *testing.T) {
 	refused := []string{"spec: Forbidden", "ann ", "get pipelines/app", "namespace bank"}
 
 	for name, test := range map[string]struct {
-		old, obj         *pipeline
-		readsAll, isDown bool
-		want             []string
+		old, obj                     *pipeline
+		readsAll, isDown, isDisabled bool
+		want                         []string
 	}{
-		"no mirror":             {obj: newPipeline(named("bank"))},
-		"readable original":     {obj: newPipeline(readOnly, named("shared"))},
-		"unmanaged original":    {obj: newPipeline(readOnly, named("unmanaged"))},
-		"unreadable original":   {obj: newPipeline(readOnly, named("bank")), want: refused},
-		"ID before name":        {obj: newPipeline(readOnly, named("shared"), withID("1")), want: refused},
-		"mirror by its source":  {obj: newPipeline(fromGrafana, named("bank")), want: refused},
-		"future original":       {obj: newPipeline(readOnly, named("later")), want: []string{"spec: Forbidden", "does not exist"}},
-		"outage":                {obj: newPipeline(readOnly, named("shared")), isDown: true, want: []string{"Internal error", "unavailable"}},
-		"GitOps tool in outage": {obj: newPipeline(readOnly, named("later")), isDown: true, readsAll: true},
-		"existing mirror":       {old: newPipeline(readOnly, named("bank")), obj: newPipeline(readOnly, named("bank"), withAnnotation("a", "b"))},
-		"new name":              {old: newPipeline(readOnly, named("shared")), obj: newPipeline(readOnly, named("bank")), want: refused},
-		"new ID":                {old: newPipeline(readOnly, showing("2")), obj: newPipeline(readOnly, showing("2"), withID("1")), want: refused},
-		"becomes a mirror":      {old: newPipeline(showing("1")), obj: newPipeline(readOnly, showing("1")), want: refused},
+		"no mirror":                  {obj: newPipeline(named("bank"))},
+		"readable original":          {obj: newPipeline(readOnly, named("shared"))},
+		"unmanaged original":         {obj: newPipeline(readOnly, named("unmanaged"))},
+		"unreadable original":        {obj: newPipeline(readOnly, named("bank")), want: refused},
+		"ID before name":             {obj: newPipeline(readOnly, named("shared"), withID("1")), want: refused},
+		"mirror by its source":       {obj: newPipeline(fromGrafana, named("bank")), want: refused},
+		"future original":            {obj: newPipeline(readOnly, named("later")), want: []string{"spec: Forbidden", "does not exist"}},
+		"outage":                     {obj: newPipeline(readOnly, named("shared")), isDown: true, want: []string{"Internal error", "unavailable"}},
+		"GitOps tool in outage":      {obj: newPipeline(readOnly, named("later")), isDown: true, readsAll: true},
+		"no controller":              {obj: newPipeline(readOnly, named("bank")), isDisabled: true, want: []string{"spec: Forbidden", "in all namespaces"}},
+		"GitOps tool, no controller": {obj: newPipeline(readOnly, named("bank")), isDisabled: true, readsAll: true},
+		"existing mirror":            {old: newPipeline(readOnly, named("bank")), obj: newPipeline(readOnly, named("bank"), withAnnotation("a", "b"))},
+		"new name":                   {old: newPipeline(readOnly, named("shared")), obj: newPipeline(readOnly, named("bank")), want: refused},
+		"new ID":                     {old: newPipeline(readOnly, showing("2")), obj: newPipeline(readOnly, showing("2"), withID("1")), want: refused},
+		"becomes a mirror":           {old: newPipeline(showing("1")), obj: newPipeline(readOnly, showing("1")), want: refused},
 	} {
 		t.Run(name, func(t *testing.T) {
 			access := grants{fleetPermission("get", "pipelines", "shared", "app")}
 			if test.readsAll {
 				access = grants{fleetPermission("get", "pipelines", "", "")}
 			}
-			o := Options{Access: access, Originals: stack, AllowsAnyTarget: true}
+			o := Options{Access: access, Originals: stack, AllowsAnyDiscovery: true}
 			if test.isDown {
 				o.Originals = originals(nil)
 			}
+			if test.isDisabled {
+				o.Originals = nil
+			}
 			expectRefusal(NewWithT(t), validate(requestFrom(t, "ann"), pipelineValidator(o), test.old, test.obj), test.want)
+		})
+	}
+}
+
+func TestADiscoveryImportsPipelinesOnlyForAnAuthorWhoMayReadAll(t *testing.T) {
+	discovery, labeled, narrowed := newPipelineDiscovery(""), newPipelineDiscovery(""), newPipelineDiscovery("")
+	labeled.Labels = map[string]string{"a": "b"}
+	narrowed.Spec.Selector.Enabled = new(true)
+	readsOwn := grants{fleetPermission("get", "pipelines", discovery.Namespace, "")}
+	refused := []string{"spec: Forbidden", "ann ", "get pipelines in all namespaces"}
+
+	for name, test := range map[string]struct {
+		options  Options
+		old, obj *fleetmanagementv1alpha1.PipelineDiscovery
+		want     []string
+	}{
+		"reader of all":           {options: Options{Access: grants{readAllPipelines}}, obj: discovery},
+		"reader of one namespace": {options: Options{Access: readsOwn}, obj: discovery, want: refused},
+		"new label":               {options: Options{Access: readsOwn}, old: discovery, obj: labeled},
+		"new selector":            {options: Options{Access: readsOwn}, old: narrowed, obj: discovery, want: refused},
+		"disabled check":          {options: Options{Access: readsOwn, AllowsAnyDiscovery: true}, obj: discovery},
+	} {
+		t.Run(name, func(t *testing.T) {
+			expectRefusal(NewWithT(t), validate(requestFrom(t, "ann"), pipelineDiscoveryValidator(test.options), test.old, test.obj), test.want)
 		})
 	}
 }

@@ -68,11 +68,11 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 	t.Run("the review contains all of the user's information", func(t *testing.T) {
 		g := NewWithT(t)
 		r := &reviewer{allowed: true}
-		g.Expect(validate(requestFrom(t, "ann", "team"), pipelineDiscoveryValidator(Options{Access: r}), nil, newPipelineDiscovery("team-b"))).To(Succeed())
+		g.Expect(validate(requestFrom(t, "ann", "team"), collectorDiscoveryValidator(Options{Access: r}), nil, discovery)).To(Succeed())
 		g.Expect(r.requests).To(Equal([]authorizationv1.SubjectAccessReviewSpec{{
 			User: "ann", Groups: []string{"team"}, UID: "1", Extra: map[string]authorizationv1.ExtraValue{"scope": {"x"}},
 			ResourceAttributes: &authorizationv1.ResourceAttributes{
-				Namespace: "team-b", Verb: "create", Group: "fleetmanagement.grafana.com", Version: "v1alpha1", Resource: "pipelines",
+				Namespace: "team-b", Verb: "create", Group: "fleetmanagement.grafana.com", Version: "v1alpha1", Resource: "collectors",
 			},
 		}}))
 	})

@@ -23,7 +23,7 @@ func pipelineDiscoveryValidator(o Options) validator[*fleetmanagementv1alpha1.Pi
 		kind: "PipelineDiscovery", disabledBy: o.DisabledBy,
 		validate: validation.PipelineDiscovery,
 		authorize: []authorizeFunc[*fleetmanagementv1alpha1.PipelineDiscovery]{
-			pipelineDiscoveryTenancy.authorizer(o), pipelineDiscoveryAccess.authorizer(o),
+			pipelineDiscoveryTenancy.authorizer(o), pipelineDiscoveryAccess.authorizer(o), importAuthorizer(o),
 		},
 	}
 }

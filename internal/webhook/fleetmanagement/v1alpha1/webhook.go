@@ -47,9 +47,9 @@ type Options struct {
 	// Access checks that users may themselves read and create what Candor would read and create for them. If it is nil, permissions are
 	// not checked.
 	Access Access
-	// AllowsAnyTarget exempts the target namespaces of discoveries from that check.
-	AllowsAnyTarget bool
-	// Originals finds the Pipelines that mirrors would show. If it is nil, mirrors are not checked.
+	// AllowsAnyDiscovery exempts discoveries from that check.
+	AllowsAnyDiscovery bool
+	// Originals finds the Pipelines that mirrors would show. If it is nil, the author of a mirror must be allowed to read all Pipelines.
 	Originals Originals
 }
 
