@@ -122,5 +122,5 @@ func runsBesideBrokenHosts(pipeline *unstructured.Unstructured) bool {
 
 	broken := max(unattributed, listed)
 	tolerated := max(1, (applied+broken)/brokenHostDivisor)
-	return applying == 0 && applied > broken && broken <= tolerated
+	return applying == 0 && applied > 0 && broken <= tolerated
 }
