@@ -199,7 +199,7 @@ type CollectorStatus struct {
 	// +kubebuilder:validation:MaxItems=256
 	AttributeOwners []AttributeOwner `json:"attributeOwners,omitempty"`
 
-	// conditions contains the Ready and Synced conditions, plus AttributesInvalid if some attributes cannot be set.
+	// conditions contains the Ready and Synced conditions, and may also contain AttributesInvalid and Drifted.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

@@ -17,8 +17,8 @@ const (
 	ConditionApplied = "Applied"
 	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"
-	// ConditionDrifted is True when another client has changed the pipeline in Fleet Management and Candor has left the change in place.
-	// The condition is absent otherwise. Used on Pipeline.
+	// ConditionDrifted is True when another client has changed the pipeline or collector in Fleet Management and Candor has left the
+	// change in place. The condition is absent otherwise. Used on Pipeline and, after a migration, on Collector.
 	ConditionDrifted = "Drifted"
 	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The message has the numbers of collectors
 	// that the pipeline would reach, gain and lose. The condition is absent unless a dry run is requested. Used on Pipeline.

@@ -104,6 +104,9 @@ func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
 
 // Sync implements lifecycle.Syncer.
 func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (lifecycle.SyncResult, error) {
+	isInherited := collectors.HasInheritedSettings(c)
+	s.setDrifted(c, isInherited) // a failure below replaces the Synced condition, which may be the only evidence
+
 	if err := s.checkDuplicate(ctx, c); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -150,9 +153,11 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		return lifecycle.SyncResult{}, s.submit(ctx, c, live, plan, desired)
 	}
 	conflict := len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy == fleetmanagementv1alpha1.ConflictFail
-	settings := collectors.Settings{Name: c.Spec.Name, Enabled: c.Spec.Enabled}
+	settings := collectors.SettingsOf(c)
+	differs := !settings.MatchedBy(live)
+	s.setDrifted(c, differs && isInherited)
 	settingsReason, settingsRejected := s.Writer.RejectedSettings(c.Spec.ID, settings)
-	if !settings.MatchedBy(live) && !settingsRejected && !conflict && notAllowed == "" {
+	if differs && !isInherited && !settingsRejected && !conflict && notAllowed == "" {
 		s.Writer.SubmitSettings(c.Spec.ID, settings)
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
@@ -202,6 +207,19 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
 	}
 	return result, nil
+}
+
+// setDrifted sets or removes the condition that reports an inherited difference in the name or in spec.enabled.
+func (s *CollectorSyncer) setDrifted(c *fleetmanagementv1alpha1.Collector, isDrifted bool) {
+	if !isDrifted {
+		lifecycle.RemoveCondition(c, fleetmanagementv1alpha1.ConditionDrifted)
+		return
+	}
+	lifecycle.SetCondition(c, s.Clock.Now(), metav1.Condition{
+		Type: fleetmanagementv1alpha1.ConditionDrifted, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonRemoteModified,
+		Message: "The collector has not matched spec.name or spec.enabled since the migration. " +
+			"Copy the values from the status to the spec, or change the spec to overwrite them.",
+	})
 }
 
 // findRejections returns those operations of a plan that Fleet Management has rejected, by key. A rejected value does not rule out another

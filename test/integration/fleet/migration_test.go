@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -152,6 +153,39 @@ func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, s
 	}
 	Expect(cluster.Client.Status().Update(ctx, o)).To(Succeed())
 }
+
+var _ = Describe("A Collector created by fleet-management-operator", func() {
+	It("keeps its collector disabled until the manifest changes, and reverts later edits", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.enableControllers("collector")
+		disable := func(c *collectorv1.Collector) { c.Enabled = new(false) }
+		isEnabled := func() bool { return env.fleet.Collector("edge-1").GetEnabled() }
+		env.addRemoteCollector("edge-1", nil, nil)
+		env.fleet.EditCollector("edge-1", disable)
+		c := env.newCollector("edge", "edge-1")
+		c.Spec.Enabled = new(true)
+		createMigrated(ctx, c, fleetmanagementv1alpha1.CollectorFinalizer, func() { c.Status.Registered, c.Status.Enabled = true, new(false) }, "Ready", "Synced")
+
+		env.startManager(ctx)
+		eventually(env, env.collectorCondition(ctx, "edge", "Drifted")).Should(Equal("True/RemoteModified"))
+		env.waitUntilIdle()
+		writes := env.writes()
+		env.restartManager(ctx)
+		env.pollCollectors()
+		Expect(env.writes().Since(writes)).To(BeEmpty())
+		Expect(env.fleet.Count("UpdateCollector")).To(BeZero())
+
+		By("changing the manifest")
+		patch(ctx, env.newCollector("edge", ""), `{"spec": {"name": "The edge"}}`)
+		eventually(env, isEnabled).Should(BeTrue())
+		eventually(env, env.collectorCondition(ctx, "edge", "Drifted")).Should(BeEmpty())
+
+		By("disabling the collector in Grafana")
+		env.fleet.EditCollector("edge-1", disable)
+		env.pollCollectors()
+		eventually(env, isEnabled).Should(BeTrue())
+	})
+})
 
 var _ = Describe("Resources created by fleet-management-operator", func() {
 	It("become ready without writing to Fleet Management", func(ctx SpecContext) {
