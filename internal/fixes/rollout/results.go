@@ -163,3 +163,38 @@ func compareOrigins(a, b candorv1alpha1.RolloutResult) int {
 		return 1
 	}
 }
+
+// MayRunElsewhere reports whether ApplyRunning can add to the result of ApplyResults. Pods do not show the version of a chart.
+func MayRunElsewhere(u *candorv1alpha1.ImageUpdate) bool {
+	offer := u.Status.Offer()
+	return u.Spec.ClusterPolicy != "" && offer != nil && offer.Chart == nil && offer.RolloutResult == nil
+}
+
+// ApplyRunning gives u's offer the result Running if a workload in another namespace runs it, although no ImageUpdate has seen that rollout.
+// previous is the offer's stored result, and can be nil. Its time stays until the workloads leave the version, so a restart causes no write.
+func ApplyRunning(u *candorv1alpha1.ImageUpdate, previous *candorv1alpha1.RolloutResult, elsewhere []*Observation) {
+	offer := u.Status.Offer()
+	wasRunning := previous != nil && previous.State == candorv1alpha1.RolloutRunning
+	lacksOffer := func(p Pod) bool {
+		_, hasOffer := identify(p, u.Spec.Image, []release{releaseOfCandidate(offer)})
+		return !hasOffer
+	}
+	mayWork := func(p Pod) bool { return !p.isInBackOff() || !p.isLasting }
+
+	for _, o := range elsewhere {
+		switch pods := o.listPods(); {
+		case offer.RolloutResult != nil, slices.ContainsFunc(pods, lacksOffer):
+			// An earlier workload has decided, or this one has other images too.
+		case wasRunning && slices.ContainsFunc(pods, mayWork):
+			offer.RolloutResult = previous
+		case areReady(pods):
+			offer.RolloutResult = &candorv1alpha1.RolloutResult{
+				State: candorv1alpha1.RolloutRunning, OtherNamespace: true, Time: stamp(latestStart(pods, o.Time)),
+			}
+		}
+	}
+
+	if i := imageupdate.IndexOf(u, offer); i >= 0 { // the next offer is a copy of that candidate
+		u.Status.Candidates[i].RolloutResult = offer.RolloutResult
+	}
+}

@@ -17,7 +17,9 @@ import (
 func TestApplyResults(t *testing.T) {
 	type change = func(*candorv1alpha1.ImageUpdate)
 	has := func(tag, state string) change {
-		return func(u *candorv1alpha1.ImageUpdate) { Record(u, observe(u, start, podSpec{tag, state, time.Hour}), start) }
+		return func(u *candorv1alpha1.ImageUpdate) {
+			Record(u, observe(u, start, podSpec{tag, state, time.Hour}), start)
+		}
 	}
 	declines := func(isReverted bool) change {
 		return func(u *candorv1alpha1.ImageUpdate) {
@@ -95,4 +97,33 @@ func TestARepairedChartIsAnotherRelease(t *testing.T) {
 
 	g.Expect(failure.Concerns(u, chart("7.1.0"))).To(BeTrue())
 	g.Expect(failure.Concerns(u, chart("7.1.1"))).To(BeFalse())
+}
+
+func TestAVersionCanRunElsewhereWithoutAnImageUpdate(t *testing.T) {
+	earlier := &candorv1alpha1.RolloutResult{State: candorv1alpha1.RolloutRunning, Time: metav1.NewTime(start.Add(-48 * time.Hour))}
+	works, restarts := podSpec{newTag, "ready", time.Hour}, podSpec{newTag, "crashing", time.Second}
+
+	for name, c := range map[string]struct {
+		previous *candorv1alpha1.RolloutResult
+		pods     []podSpec
+		// want is the time for which the version has been running, or zero.
+		want time.Duration
+	}{
+		"ready Pods":          {nil, []podSpec{works}, time.Hour},
+		"no Pods":             {nil, nil, 0},
+		"a canary":            {nil, []podSpec{works, {oldTag, "ready", time.Hour}}, 0},
+		"a Pod that is down":  {nil, []podSpec{works, restarts}, 0},
+		"a restart":           {earlier, []podSpec{restarts}, 48 * time.Hour},
+		"an outage":           {earlier, []podSpec{{newTag, "crashing", time.Hour}}, 0},
+		"a move to a new tag": {earlier, []podSpec{{laterTag, "ready", time.Hour}}, 0},
+	} {
+		u := newUpdate("production", "Deployment")
+		ApplyRunning(u, c.previous, []*Observation{observe(u, start, c.pods...)})
+
+		var got time.Duration
+		if result := u.Status.Candidates[0].RolloutResult; result != nil {
+			got = start.Sub(result.Time.Time)
+		}
+		NewWithT(t).Expect(got).To(Equal(c.want), name)
+	}
 }

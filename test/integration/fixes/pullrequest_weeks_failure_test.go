@@ -219,6 +219,24 @@ func (t *trial) expectNoWriteForRestarts(ctx context.Context, fix *build) {
 	Expect(t.git.Writes()).To(Equal(writes))
 }
 
+// playHeadStart lets the first environment run a release for days before anyone knows that it is a fix.
+func (t *trial) playHeadStart(ctx context.Context) {
+	fix := t.publish(t.first)
+	t.setTag(t.first, fix.Tag)
+	runPod(ctx, t.first, 0, fix, podReady)
+	runPod(ctx, t.first, 1, fix, podReady)
+	since := clock.Now().UTC().Format("2006-01-02 15:04")
+	t.live(ctx, 48*time.Hour)
+
+	t.disclose(t.second.running)
+	t.second.run(ctx, t.second.image, t.second.running.Artifact)
+	for _, d := range []time.Duration{24 * time.Hour, pollTime, pollTime} {
+		t.live(ctx, d)
+	}
+	t.expectReady(ctx)
+	Expect(t.findPull(t.second).Body).To(ContainSubstring("has been running this version since " + since))
+}
+
 // playOlderFailure merges a release into a workload that is already crashing.
 func (t *trial) playOlderFailure(ctx context.Context) {
 	runPod(ctx, t.first, 1, t.first.running, podCrashing)
@@ -237,6 +255,7 @@ var _ = DescribeTable("A version that has failed is ready nowhere, and nothing e
 		func(ctx context.Context) { t.playCrash(ctx, true) },
 		func(ctx context.Context) { t.playCrash(ctx, false) },
 		t.playSlowStart,
+		t.playHeadStart,
 		t.playOlderFailure,
 	}
 	t.random.Shuffle(len(plays), func(i, j int) { plays[i], plays[j] = plays[j], plays[i] })

@@ -154,8 +154,24 @@ func (r *Reconciler) recordRollouts(ctx context.Context, p *progress) error {
 	return nil
 }
 
+// applyRolloutResults gives the candidates what the cluster has shown about them.
 func (r *Reconciler) applyRolloutResults(ctx context.Context, p *progress) error {
-	return r.witnesses.apply(ctx, p.u)
+	u, offer := p.u, p.u.Status.Offer()
+	var previous *candorv1alpha1.RolloutResult
+	if offer != nil {
+		previous = offer.RolloutResult
+	}
+
+	if err := r.witnesses.apply(ctx, u); err != nil || !rollout.MayRunElsewhere(u) {
+		return err
+	}
+
+	observations, err := r.pods.findElsewhere(ctx, u, offer.Digest)
+	if err != nil {
+		return err
+	}
+	rollout.ApplyRunning(u, previous, observations)
+	return nil
 }
 
 // silentReasons lists the reasons that cause no event.

@@ -45,7 +45,7 @@ type podReader struct {
 	changes *lru.LRUExpireCache
 	mu      sync.Mutex
 	count   int
-	// observations maps observationKeys to readings.
+	// observations maps observationKeys to readings, and elsewhereKeys to sightings.
 	observations *lru.LRUExpireCache
 }
 
