@@ -118,6 +118,10 @@ type ClusterSignalPolicyStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ExcludedBuiltInRoles int32 `json:"excludedBuiltInRoles,omitempty"`
+
+	// namespaceRecords lets an export name the namespaces that were deleted. This field is internal to Candor.
+	// +optional
+	NamespaceRecords NamespaceRecords `json:"namespaceRecords,omitzero"`
 }
 
 // ClusterSignalPolicy acts as an additional SignalPolicy in all namespaces, or in those that match a selector. It can also select problems

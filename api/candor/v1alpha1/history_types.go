@@ -294,6 +294,23 @@ type History struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Omitted int32 `json:"omitted,omitempty"`
+
+	// exceptions lists the rules that have suppressed entries, as they were at that time. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4096
+	Exceptions []AppliedException `json:"exceptions,omitempty"`
+
+	// exceptionsDigest is a hash of the exceptions that still apply. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ExceptionsDigest string `json:"exceptionsDigest,omitempty"`
+
+	// policyGaps lists the times during which no policy selected the Finding, oldest first. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	PolicyGaps []TimeSpan `json:"policyGaps,omitempty"`
 }
 
 // Retention describes which of a namespace's Findings Candor may have deleted.

@@ -470,6 +470,12 @@ type SignalPolicyStatus struct {
 	// +optional
 	Budget *BudgetStatus `json:"budget,omitempty"`
 
+	// outages lists the times during which no manager ran, oldest first. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	Outages []TimeSpan `json:"outages,omitempty"`
+
 	// sinks contains the state of each notification sink.
 	// +optional
 	// +listType=map

@@ -165,6 +165,14 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	ExampleFinding string `json:"exampleFinding,omitempty"`
 
+	// recentReasons holds the latest values of a ClusterSuppression's spec.reason, oldest first, because Findings record only their
+	// digests. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=1024
+	RecentReasons []string `json:"recentReasons,omitempty"`
+
 	// conditions contains the Ready and Expired conditions.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
