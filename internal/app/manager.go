@@ -170,6 +170,7 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 	if err := b.addReceiver(certificate); err != nil {
 		return nil, err
 	}
+	b.outage = b.readOutage(ctx)
 	return &Manager{mgr, b.providers}, b.setUp(ctx)
 }
 

@@ -134,6 +134,8 @@ type builder struct {
 	secrets   *secrets.Secrets
 	fixes     fixClients
 	fleet     *fleet
+	// outage is the time without a manager before this one started.
+	outage candorv1alpha1.TimeSpan
 	// process identifies this run of the manager.
 	process string
 	// caFiles holds the CA bundles that all HTTP clients trust.
@@ -295,7 +297,7 @@ func addSignalPolicies(b *builder, workers int) error {
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"), Git: gitaccess.NewProber(b.fixes.git),
 		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
-		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.fixes.scanAPIs, b.deps.Clock),
+		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.fixes.scanAPIs, b.deps.Clock), Retention: b.options.FindingRetention, Outage: b.outage,
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

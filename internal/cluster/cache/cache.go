@@ -158,8 +158,8 @@ func boolIndexKeys(condition bool) []string {
 }
 
 // TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder that contains a
-// hash of the entries. The hash is enough to detect changes. It also drops the IDs in the history, and shares equal content
-// between Findings.
+// hash of the entries. The hash is enough to detect changes. It also drops the IDs and exceptions in the history, and shares equal
+// content between Findings.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
 	if !ok {
@@ -168,7 +168,7 @@ func TransformFinding(object any) (any, error) {
 	f.ManagedFields = nil
 	upgrade.Shrink(f.Spec.UpgradePlan)
 	if h := f.Spec.History; h != nil {
-		h.Open, h.Closed = nil, nil
+		h.Open, h.Closed, h.Exceptions = nil, nil, nil
 	}
 	if f.Spec.Tracking.InstalledPackages != "" {
 		f.Spec.Tracking.InstalledPackages = "-" // without a placeholder, a patch could remove all of spec.tracking

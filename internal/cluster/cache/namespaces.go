@@ -35,16 +35,25 @@ func GetNamespaceLabels(ctx context.Context, reader client.Reader, name string) 
 	return namespace.GetLabels(), nil
 }
 
-// ListNamespaceLabels returns the labels of all Namespaces, keyed by name.
-func ListNamespaceLabels(ctx context.Context, reader client.Reader) (map[string]labels.Set, error) {
+// ListNamespaces returns the metadata of all Namespaces. The caller must not modify it.
+func ListNamespaces(ctx context.Context, reader client.Reader) ([]metav1.PartialObjectMetadata, error) {
 	var list metav1.PartialObjectMetadataList
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NamespaceList"))
 	if err := reader.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("listing Namespaces: %w", err)
 	}
-	all := make(map[string]labels.Set, len(list.Items))
-	for i := range list.Items {
-		all[list.Items[i].Name] = list.Items[i].Labels
+	return list.Items, nil
+}
+
+// ListNamespaceLabels returns the labels of all Namespaces, keyed by name.
+func ListNamespaceLabels(ctx context.Context, reader client.Reader) (map[string]labels.Set, error) {
+	namespaces, err := ListNamespaces(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+	all := make(map[string]labels.Set, len(namespaces))
+	for i := range namespaces {
+		all[namespaces[i].Name] = namespaces[i].Labels
 	}
 	return all, nil
 }

@@ -33,7 +33,7 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 		scan.PreviousExploited = s.spec.Evidence.Exploited
 	}
 	if v.closeAs != nil {
-		scan.Fixed = slices.Concat(v.fixed, s.findPassedRules())
+		scan.Fixed = slices.Concat(v.fixed, s.findPassedRules(), s.findFixesWithoutPolicy(v))
 		scan.FixedBy = s.nameFixingImage()
 		scan.Close = func(item history.Item) history.Item {
 			item.Outcome = v.closeAs(item.ID)

@@ -11,10 +11,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// An ID that was closed without a fix keeps its deadline, so a later proof must still fix it. There are two such proofs: the first scan of a
-// workload that has returned, and the pass of a rule.
+// An ID that was closed without a fix keeps its deadline, so a later proof must still fix it. There are three such proofs: the first scan
+// of a workload that has returned, the first scan after a policy has returned, and the pass of a rule.
 
 // judgeReturn decides about a workload that had ended, and has a report again.
 func (s *step) judgeReturn() verdict {
@@ -58,6 +59,21 @@ func (s *step) judgeReturn() verdict {
 	}
 	v.fixed = fixed
 	return v
+}
+
+// findFixesWithoutPolicy returns the IDs that were fixed while no policy selected the Finding. v must close IDs.
+func (s *step) findFixesWithoutPolicy(v verdict) []string {
+	hadNoPolicy := s.observed() == candorv1alpha1.OutcomeOutOfPolicy && policy.ParseSelection(s.spec.Selection) == nil
+	// A closed Finding takes its outcome from the IDs that were closed last, so a fix of only some of them would resolve it.
+	isSettled := v.outcome == candorv1alpha1.OutcomeStillPresent || v.outcome == candorv1alpha1.OutcomeResolved
+	if !hadNoPolicy || !isSettled || s.Type.IsCombined || !s.hasUsableReport() {
+		return nil
+	}
+
+	return selectIDs(s.knownIDs(), func(item history.Item) bool {
+		isClosed := item.Outcome == candorv1alpha1.OutcomeOutOfPolicy
+		return isClosed && !s.isReported(item.ID) && v.closeAs(item.ID) == candorv1alpha1.OutcomeResolved
+	})
 }
 
 // findPassedRules returns the rules that were closed without a fix, and pass now.

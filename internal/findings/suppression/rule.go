@@ -40,6 +40,10 @@ type Rule struct {
 	// Added is set only for a Suppression. Unlike CreationTime, it does not depend on an annotation, which a team could set.
 	Added     time.Time
 	isDeleted bool
+
+	// unchangedSince is the creation time of a resource that has never been edited.
+	unchangedSince time.Time
+	recentReasons  []string
 }
 
 // MaxAge returns the maximum age that the OperatingPolicy allows for a Suppression. It returns zero if the policy is nil or sets no limit.
@@ -68,7 +72,7 @@ func RuleOf(resource metav1.Object, maxAge time.Duration) Rule {
 	case *candorv1alpha1.Suppression:
 		r.Kind, r.Spec, r.Added = KindSuppression, &o.Spec, o.CreationTimestamp.Time
 	case *candorv1alpha1.ClusterSuppression:
-		r.Kind, r.Spec = KindClusterSuppression, &o.Spec.SuppressionSpec
+		r.Kind, r.Spec, r.recentReasons = KindClusterSuppression, &o.Spec.SuppressionSpec, o.Status.RecentReasons
 		if o.Spec.NamespaceSelector != nil {
 			var err error
 			if r.NamespaceSelector, err = metav1.LabelSelectorAsSelector(o.Spec.NamespaceSelector); err != nil {
@@ -83,6 +87,9 @@ func RuleOf(resource metav1.Object, maxAge time.Duration) Rule {
 		if r.Expiration = r.Spec.ExpiresAt.Time; r.Expiration.IsZero() {
 			r.Expiration = r.Expiration.Add(time.Second) // an expiresAt of 0001-01-01 must not be mistaken for "never"
 		}
+	}
+	if resource.GetGeneration() == 1 && r.Source == nil { // The statements of a VEXSource are in its status.
+		r.unchangedSince = resource.GetCreationTimestamp().Time
 	}
 	if maxAge != 0 {
 		r.Expiration = earliest(r.Expiration, CreationTime(resource).Add(maxAge))

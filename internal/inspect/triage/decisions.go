@@ -30,6 +30,8 @@ type Decision struct {
 	Justification  string    `json:"justification,omitempty"`
 	Reason         string    `json:"reason,omitempty"`
 	IsExploited    bool      `json:"exploited,omitempty"`
+	// IsReasonUnknown is true if Reason is empty or incomplete, because the user cannot read the rule, or it no longer has that reason.
+	IsReasonUnknown bool `json:"-"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
 	// EndsInScanner is true for an exception in RHACS, whose end Candor does not know in advance.

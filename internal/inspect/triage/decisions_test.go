@@ -6,7 +6,6 @@ package triage
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -87,78 +86,9 @@ func TestAVulnerabilityWithoutAPackageURLIsNamedInsteadOfExported(t *testing.T) 
 	}
 }
 
-func TestASuppressedIDNamesTheRulesOfItsTime(t *testing.T) {
-	const byID = "vulnerabilityIDs: [A]"
-	hidden := suppressed(-20, unfixed("A"))
-	fixed := webFinding(hidden, scanned(-10))
-	fixable := withEvidence("top: [{id: A, package: xz, installedVersion: '1', fixedVersion: '2'}, {id: A, package: lzma, fixedVersion: '2'}]")
-	for name, test := range map[string]struct {
-		finding *candorv1alpha1.Finding
-		rules   RuleSet
-		at      time.Time
-		want    string
-	}{
-		"an active rule":                  {finding: webFinding(hidden, fixable, hiddenByPlatform), rules: ruleSetOf(newRule("r", -20, 9, byID)), want: "/r"},
-		"a rule that expired yesterday":   {finding: webFinding(hidden), rules: ruleSetOf(newRule("r", -20, -1, byID))},
-		"an unreadable rule":              {finding: webFinding(hidden, hiddenByPlatform), want: "/platform"},
-		"an unreadable rule after a fix":  {finding: webFinding(hidden, scanned(-10), hiddenByPlatform)},
-		"a rule for a stale Finding":      {finding: webFinding(hidden, staleSince(-30), fromProvider("trivy/config")), rules: ruleSetOf(newRule("r", -20, 9, byID)), want: "/r"},
-		"a rule that has replaced one":    {finding: fixed, rules: ruleSetOf(newRule("old", -20, -11, byID), newRule("r", -11, -5, byID)), want: "/r"},
-		"an expiration during a downtime": {finding: fixed, rules: ruleSetOf(newRule("r", -20, -12, byID)), want: "/r"},
-		"a rule from after the fix":       {finding: fixed, rules: ruleSetOf(newRule("r", -5, 9, byID))},
-		"a package that is gone":          {finding: fixed, rules: ruleSetOf(newRule("r", -20, 9, byID+", packages: [xz]")), want: "/r"},
-		"a rule for another package":      {finding: fixed, rules: ruleSetOf(newRule("r", -20, 9, wholeWorkload+", packages: [tar]"))},
-		"a fingerprint of that time":      {finding: fixed, rules: ruleSetOf(newRule("web-1", -20, 9, wholeWorkload+", fingerprint: abc")), want: "/web-1"},
-		"an earlier fingerprint":          {finding: fixed, rules: ruleSetOf(newRule("web-1", -30, 9, wholeWorkload+", fingerprint: abc"))},
-		"a restored VEXSource":            {finding: webFinding(hidden, fixable, withEvidence(nginxImage)), at: daysFromNoon(-10).Time, rules: NewRuleSet(suppression.Resources{VEXSources: vendorVEX()}), want: "/vendor"},
-		"before a fix was published":      {finding: webFinding(hidden, fixable), rules: ruleSetOf(newRule("r", -20, 9, byID+", untilFixAvailable: true")), at: daysFromNoon(-10).Time, want: "/r"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			var sources []string
-			for _, d := range listDetailsAt(t, newFilledPlanner(test.rules), test.at, *test.finding)[0].Decisions {
-				sources = append(sources, d.Source)
-			}
-			NewWithT(t).Expect(sources).To(mention(test.want))
-		})
-	}
-}
-
-func TestAnIDNamesItsVEXSourceAfterItsFix(t *testing.T) {
-	statement := func(status string, day int, products string) string {
-		return fmt.Sprintf("{vulnerabilityIDs: [A], status: %s, reason: day %d, time: %q, products: [%s]}",
-			status, day, daysFromNoon(day).Format(time.RFC3339), products)
-	}
-	const oldImage = "{image: nginx, digest: 'sha256:old'}"
-
-	for name, test := range map[string]struct {
-		statements []string
-		want       string
-	}{
-		"any version":              {[]string{statement("not_affected", -30, "{image: nginx}")}, "day -30"},
-		"the previous image":       {[]string{statement("not_affected", -30, oldImage)}, "day -30"},
-		"a package that is gone":   {[]string{statement("not_affected", -30, "{packages: [{type: deb, name: xz}]}")}, "day -30"},
-		"a backported fix":         {[]string{statement("fixed", -30, oldImage)}, "day -30"},
-		"a later statement":        {[]string{statement("not_affected", -30, oldImage), statement("fixed", -11, oldImage)}, "day -30"},
-		"the newer of two":         {[]string{statement("not_affected", -25, oldImage), statement("not_affected", -30, oldImage)}, "day -25"},
-		"only the fixed release":   {[]string{statement("fixed", -11, "{image: nginx, digest: 'sha256:new'}")}, ""},
-		"a fix without a version":  {[]string{statement("fixed", -30, "{image: nginx}")}, ""},
-		"an image that is exposed": {[]string{statement("affected", -30, oldImage)}, ""},
-		"another image":            {[]string{statement("not_affected", -30, "{image: redis}")}, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			sources := vendorVEX()
-			sources[0].Status = fromYAML[candorv1alpha1.VEXSourceStatus]("statements: [" + strings.Join(test.statements, ", ") + "]")
-			p := newFilledPlanner(NewRuleSet(suppression.Resources{VEXSources: sources}))
-			fixed := webFinding(suppressed(-20, unfixed("A")), scanned(-10), withEvidence(nginxImage))
-
-			for _, at := range []time.Time{{}, daysFromNoon(-15).Time} {
-				var decisions []string
-				for _, d := range listDetailsAt(t, p, at, *fixed)[0].Decisions {
-					decisions = append(decisions, d.Reason)
-					NewWithT(t).Expect(d.Source).To(Equal("VEXSource/vendor"))
-				}
-				NewWithT(t).Expect(decisions).To(mention(test.want))
-			}
-		})
-	}
+func TestTodaysRulesExplainOnlyThePresent(t *testing.T) {
+	g, f := NewWithT(t), webFinding(suppressed(-20, unfixed("A")))
+	p := newFilledPlanner(ruleSetOf(newRule("r", -20, 9, "vulnerabilityIDs: [A]")))
+	g.Expect(listDetailsAt(t, p, time.Time{}, *f)[0].Decisions).To(ConsistOf(HaveField("Source", "Suppression/r")))
+	g.Expect(listDetailsAt(t, p, daysFromNoon(-5).Time, *f)[0]).To(And(HaveField("Decisions", BeEmpty()), HaveField("MayLackDecisions", true)))
 }

@@ -27,8 +27,10 @@ type Detail struct {
 	// Image is the image that the Finding's container runs now, or ran last.
 	Image *ScannedImage
 	// Decisions holds the rules that suppressed the ID at the time that the Record describes, or when the ID was closed. They have no IDs
-	// or packages. addDecisions infers them from the rules that still exist, so a suppressed ID can have none.
+	// or packages.
 	Decisions []Decision
+	// MayLackDecisions is true for a suppressed ID whose rules were not recorded, or may have exceeded the history's size limit.
+	MayLackDecisions bool
 }
 
 // ScannedImage is the image of a Finding's container.

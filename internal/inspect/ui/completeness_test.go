@@ -15,10 +15,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
-	"github.com/candor-dev/candor/test/support/builder"
 	"github.com/candor-dev/candor/test/support/scans"
 )
 
@@ -134,59 +132,5 @@ func TestEveryEntryHasARow(t *testing.T) {
 		var report strings.Builder
 		NewWithT(t).Expect(exportOf(t, s, 2, 31).WriteHTML(&report)).To(Succeed())
 		NewWithT(t).Expect(report.String()).To(MatchRegexp(`(?s)Other problems in the period.*Mar 25`))
-	}
-}
-
-func TestAnEndedPeriodKeepsItsSuppressions(t *testing.T) {
-	type spec = candorv1alpha1.SuppressionSpec
-	ids := []string{"CVE-2026-90001"}
-	for name, test := range map[string]struct {
-		spec             spec
-		created, expired int
-		// then is the scan on the day on which the suppression ends.
-		then    string
-		end     int
-		isNamed bool
-	}{
-		"expired since":                  {spec{VulnerabilityIDs: ids}, 8, 35, "", 35, true},
-		"expired while Candor was down":  {spec{VulnerabilityIDs: ids}, 8, 30, "", 35, true},
-		"expired after the fix":          {spec{VulnerabilityIDs: ids}, 8, 25, "absent", 20, true},
-		"ended by a published fix":       {spec{VulnerabilityIDs: ids, UntilFixAvailable: true}, 8, 50, "", 35, true},
-		"for a package that is gone":     {spec{VulnerabilityIDs: ids, Packages: []string{"xz"}}, 8, 50, "absent", 35, true},
-		"for the content at that time":   {spec{Fingerprint: "outdated"}, 8, 50, "", 35, true},
-		"for earlier content":            {spec{Fingerprint: "outdated"}, 6, 50, "", 35, false},
-		"created after the period":       {spec{VulnerabilityIDs: ids}, 33, 35, "", 35, false},
-		"expired before the suppression": {spec{VulnerabilityIDs: ids}, 3, 4, "", 35, false},
-		"followed by a deleted one":      {spec{VulnerabilityIDs: ids}, 8, 15, "", 35, false},
-		"for another ID":                 {spec{VulnerabilityIDs: []string{"CVE-2026-2"}}, 8, 35, "", 35, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			f := newRecordedFinding("shop", "trivy")
-			applyScan(&f, 5, "unfixed")
-			applyScan(&f, 8, "unfixed suppressed")
-			applyScan(&f, test.end, test.then)
-
-			rule := builder.Suppression("shop", "web-1", "")
-			rule.CreationTimestamp = march(test.created)
-			rule.Spec = test.spec
-			rule.Spec.Reason = "Ticket 17"
-			rule.Spec.ExpiresAt = new(march(test.expired))
-			rules := triage.NewRuleSet(suppression.Resources{Suppressions: []candorv1alpha1.Suppression{*rule}})
-
-			e := exportOf(t, load.Snapshot{Time: march(60).Time, Findings: []candorv1alpha1.Finding{f}, Rules: rules}, 2, 31)
-			if test.isNamed {
-				g.Expect(rowsOf(t, e)).To(ConsistOf(And(
-					HaveKeyWithValue("Exception", "Suppression/web-1"), HaveKeyWithValue("Exception reason", "Ticket 17"))))
-				g.Expect(e.Missing).To(BeEmpty())
-			} else {
-				g.Expect(rowsOf(t, e)).To(ConsistOf(HaveKeyWithValue("Exception", "")))
-				g.Expect(e.Missing).To(ConsistOf(ContainSubstring("Suppression is unknown")))
-			}
-
-			var report strings.Builder
-			g.Expect(e.WriteHTML(&report)).To(Succeed())
-			g.Expect(strings.Contains(report.String(), "Ticket 17")).To(Equal(test.created <= 31))
-		})
 	}
 }

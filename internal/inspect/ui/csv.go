@@ -174,15 +174,6 @@ func describeToday(d *triage.Detail) map[string]string {
 	return cells
 }
 
-// describeDecisions returns the cells about the rules that suppress an ID.
-func describeDecisions(d *triage.Detail) map[string]string {
-	return map[string]string{
-		"Exception":               joinEach(d.Decisions, func(d triage.Decision) string { return d.Source }),
-		"Exception reason":        joinEach(d.Decisions, func(d triage.Decision) string { return cmp.Or(d.Reason, d.Justification) }),
-		"Exception expires (UTC)": joinEach(d.Decisions, func(d triage.Decision) string { return formatCellTime(d.ExpirationTime) }),
-	}
-}
-
 func formatCellTime(t time.Time) string {
 	if t.IsZero() {
 		return ""

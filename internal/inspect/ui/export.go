@@ -64,6 +64,7 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 	}
 	e.describeMissing()
 	e.describeScope()
+	e.describeGaps()
 	return e, ctx.Err()
 }
 
@@ -135,24 +136,10 @@ func (e *Export) describeMissing() {
 		e.Missing = append(e.Missing, fmt.Sprintf(
 			"The state at the end of the period is unknown for the stale Finding %s. A later export can differ.", triage.FormatNames(names)))
 	}
-	if n := e.countUnexplained(); n > 0 {
-		e.Missing = append(e.Missing, fmt.Sprintf(
-			"The Suppression is unknown for %s, because it was deleted, no longer matches or cannot be read.", formatCount(n, "suppressed occurrence")))
-	}
+	e.Missing = append(e.Missing, describeUnknownDecisions(e.details)...)
 	if e.view.IsBehind() {
 		e.Missing = append(e.Missing, "The cluster has changed since it was read. For current data, download the file again in a minute.")
 	}
-}
-
-// countUnexplained returns the number of suppressed IDs for which no rule was found.
-func (e *Export) countUnexplained() int {
-	n := 0
-	for _, d := range e.details {
-		if d.Suppressed && len(d.Decisions) == 0 {
-			n++
-		}
-	}
-	return n
 }
 
 func (e *Export) describeScope() {
@@ -176,7 +163,7 @@ func (e *Export) describeScope() {
 		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id))
 	}
 	e.Notes = append(e.Notes,
-		"Deleted namespaces are not included. Findings that have been stale for the whole retention period can be missing too.",
+		"Findings that have been stale for the whole retention period can be missing.",
 		"Of repeated runs with the same image repository and entries, only some are included.",
 		"Only entries that a policy selects are included. Images, packages, titles and owners are known only for the time of the export.",
 		"The time to fix omits the time during which a vulnerability was suppressed.")

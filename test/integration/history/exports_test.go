@@ -142,7 +142,7 @@ func (s *simulation) compareExport(e pendingExport) {
 
 	export := s.export(e.period, e.due)
 	for _, warning := range export.Missing {
-		if !strings.Contains(warning, "Suppression is unknown") { // the teams delete their Suppressions
+		if !strings.Contains(warning, "No policy selected some or all Findings in namespace "+changingNamespace+" ") {
 			differ("warns: %s", warning)
 		}
 	}
@@ -172,7 +172,7 @@ func (s *simulation) compareExport(e pendingExport) {
 		for _, p := range e.rows[exported] {
 			if slices.Contains(strings.Split(cell("Exception"), " | "), "Suppression/"+p.Name) {
 				s.counts["exported Suppression"]++
-			} else if slices.Contains(s.suppressions, p) {
+			} else {
 				differ("omits Suppression %s in %v", p.Name, exported)
 			}
 		}

@@ -72,6 +72,11 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
+	if err := r.recordNamespaces(ctx, c, findings); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	r.recordOutage(p)
+
 	findings = slices.DeleteFunc(findings, policies.Excludes(c))
 	r.updateFindingCounts(ctx, p, findings)
 	reportsRecheck, err := r.updateReports(ctx, p, findings, namespaces...)

@@ -35,6 +35,7 @@ type ClusterSuppressionReconciler struct {
 // Sync implements lifecycle.Syncer.
 func (r *ClusterSuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.ClusterSuppression) (lifecycle.SyncResult, error) {
 	result, err := syncSuppression(ctx, r.Client, s, &s.Status, nil, r.Clock.Now())
+	s.Status.RecentReasons = suppression.NextRecentReasons(s.Status.RecentReasons, s.Spec.Reason)
 	if problems := validation.NamespaceSelector(s.Spec.NamespaceSelector); len(problems) > 0 {
 		result.Status, result.Reason, result.Message = metav1.ConditionFalse, candorv1alpha1.ReasonInvalidSelector, problems[0].Error()
 	}

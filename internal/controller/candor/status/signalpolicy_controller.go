@@ -78,6 +78,10 @@ type SignalPolicyReconciler struct {
 	FixSetup *fixsetup.Checker
 	// Git is nil if the pullrequest controller is disabled.
 	Git *gitaccess.Prober
+	// Retention is the value of --finding-retention.
+	Retention time.Duration
+	// Outage is the time without a manager before this one started. It is zero if that time is unknown.
+	Outage candorv1alpha1.TimeSpan
 
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
@@ -91,6 +95,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
+	r.recordOutage(p)
 	pendingNames := r.updateFindingCounts(ctx, p, findings)
 	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings, pendingNames)
 	if err != nil {

@@ -1,0 +1,48 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"context"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// recordOutage adds the time before the manager started to status.outages, unless p was created afterwards.
+func (r *SignalPolicyReconciler) recordOutage(p *candorv1alpha1.SignalPolicy) {
+	if !r.Outage.EndTime.IsZero() && !p.CreationTimestamp.After(r.Outage.EndTime.Time) {
+		p.Status.Outages = history.AddGap(p.Status.Outages, r.Outage)
+	}
+}
+
+// recordNamespaces sets status.namespaceRecords. all holds the Findings of all policies, because a SignalPolicy is deleted with its
+// namespace.
+func (r ClusterSignalPolicyReconciler) recordNamespaces(
+	ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy, all []*candorv1alpha1.Finding,
+) error {
+	namespaces, err := cache.ListNamespaces(ctx, r.Client)
+	if err != nil {
+		return err
+	}
+
+	existing := make(map[string]history.Namespace, len(namespaces))
+	for i := range namespaces {
+		existing[namespaces[i].Name] = history.Namespace{Created: namespaces[i].CreationTimestamp.Time}
+	}
+	for _, f := range all {
+		n, exists := existing[f.Namespace]
+		if !exists || f.Spec.History == nil {
+			continue
+		}
+		if start := f.Spec.History.StartTime.Time; n.FirstFinding.IsZero() || start.Before(n.FirstFinding) {
+			n.FirstFinding = start
+			existing[f.Namespace] = n
+		}
+	}
+
+	c.Status.NamespaceRecords = history.NextNamespaces(c.Status.NamespaceRecords, existing, history.RetentionFor(r.Retention), r.Clock.Now())
+	return nil
+}

@@ -1,0 +1,68 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/inspect/triage"
+)
+
+// unknownCell stands for a value that was not recorded, or that the user cannot read.
+const unknownCell = "unknown"
+
+// describeDecisions returns the cells about the rules that suppress an ID. Each cell has one value for each rule, in the same order.
+func describeDecisions(d *triage.Detail) map[string]string {
+	var sources, reasons, ends []string
+	hasEnd := false
+	for _, decision := range d.Decisions {
+		reason, end := cmp.Or(decision.Reason, decision.Justification), formatCellTime(decision.ExpirationTime)
+		if decision.IsReasonUnknown {
+			reason = cmp.Or(reason, unknownCell)
+		}
+		hasEnd = hasEnd || end != ""
+		if decision.EndsInScanner {
+			end = unknownCell
+		}
+		sources, reasons, ends = append(sources, decision.Source), append(reasons, reason), append(ends, cmp.Or(end, "never"))
+	}
+
+	switch {
+	case d.MayLackDecisions && len(sources) == 0:
+		sources, reasons, ends = []string{unknownCell}, []string{unknownCell}, []string{unknownCell}
+	case !hasEnd:
+		ends = nil
+	}
+	return map[string]string{
+		"Exception": strings.Join(sources, " | "), "Exception reason": strings.Join(reasons, " | "), "Exception expires (UTC)": strings.Join(ends, " | "),
+	}
+}
+
+// describeUnknownDecisions returns the sentences about suppressed IDs whose rules or reasons are unknown.
+func describeUnknownDecisions(details []*triage.Detail) []string {
+	var texts, sources []string
+	unrecorded := 0
+	for _, d := range details {
+		if d.MayLackDecisions {
+			unrecorded++
+		}
+		for _, decision := range d.Decisions {
+			if decision.IsReasonUnknown {
+				sources = triage.AddName(sources, decision.Source)
+			}
+		}
+	}
+
+	if unrecorded > 0 {
+		texts = append(texts, fmt.Sprintf("A Suppression is unknown or may be missing for %s, because an earlier version of Candor did not record it, "+
+			"or the history has reached its size limit.", formatCount(unrecorded, "suppressed occurrence")))
+	}
+	if len(sources) > 0 {
+		texts = append(texts, fmt.Sprintf("The reason of %s is unknown, because you cannot read the resource, or it was deleted or no longer has that reason.",
+			triage.FormatNames(sources)))
+	}
+	return texts
+}

@@ -1,0 +1,161 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/inspect/load"
+)
+
+func ruleFor(flaw int, reason string) candorv1alpha1.SuppressionSpec {
+	return candorv1alpha1.SuppressionSpec{VulnerabilityIDs: []string{flawID(flaw)}, Reason: reason}
+}
+
+func TestATeamGetsTheRightClusterSuppressionWithoutItsReason(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1, 2}}
+	w.suppress("shared-1", 1, ruleFor(1, "Secret one"))
+	w.suppress("shared-2", 1, ruleFor(2, "Secret two"))
+	w.reconcile(1)
+	g.Expect(json.Marshal(w.finding)).NotTo(ContainSubstring("Secret"))
+
+	rows, missing := w.export(9, 5, suppression.Resources{})
+	g.Expect(rows[flawID(1)]).To(And(HaveKeyWithValue("Exception", "ClusterSuppression/shared-1"), HaveKeyWithValue("Exception reason", "unknown")))
+	g.Expect(missing).To(ContainSubstring("The reason of ClusterSuppression/shared-1"))
+
+	edited := &w.rules.ClusterSuppressions[0]
+	edited.Status.RecentReasons, edited.Spec.Reason = suppression.NextRecentReasons(nil, edited.Spec.Reason), "Renewed"
+	w.reconcile(7)
+	rows, missing = w.export(9, 5, w.rules)
+	g.Expect(rows[flawID(1)]).To(HaveKeyWithValue("Exception reason", "Secret one"))
+	g.Expect(missing).To(BeEmpty())
+}
+
+func TestAStatementOutlastsTheFixOfItsPackage(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1, 2}}
+	var source candorv1alpha1.VEXSource
+	g.Expect(json.Unmarshal([]byte(`{"metadata": {"name": "vendor"}, "spec": {"imageRepositories": ["shop/web"]}, "status": {"statements": [{
+		"vulnerabilityIDs": ["CVE-2026-1001"], "status": "not_affected", "reason": "Not called", "products": [{"image": "shop/web"}]}]}}`), &source)).To(Succeed())
+	w.rules.VEXSources = []candorv1alpha1.VEXSource{source}
+	w.reconcile(1)
+	w.flaws, w.build = []int{2}, 1
+	w.reconcile(7)
+
+	rows, _ := w.export(9, 5, w.rules)
+	g.Expect(rows[flawID(1)]).To(And(HaveKeyWithValue("Exception", "VEXSource/vendor"), HaveKeyWithValue("Exception reason", "Not called")))
+}
+
+func TestEachRuleHasItsOwnEnd(t *testing.T) {
+	w, short := &auditedWorkload{t: t, flaws: []int{1}}, ruleFor(1, "One week")
+	short.ExpiresAt = new(march(8))
+	w.suppress("endless", 1, ruleFor(1, "Unreachable"))
+	w.suppress("short", 1, short)
+	w.reconcile(1)
+
+	rows, _ := w.export(6, 5, w.rules)
+	NewWithT(t).Expect(rows[flawID(1)]).To(HaveKeyWithValue("Exception expires (UTC)", "never | 2026-03-08 12:00:00"))
+}
+
+func TestAnUpgradeRecordsThePastOnlyOfRulesThatWereNeverEdited(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1, 2}}
+	w.suppress("original", 1, ruleFor(1, "Unreachable"))
+	w.suppress("edited", 1, ruleFor(2, "Renewed"))
+	w.rules.Suppressions[0].Generation, w.rules.Suppressions[1].Generation = 1, 2
+	w.reconcile(1)
+	w.finding.Spec.History.Exceptions, w.finding.Spec.History.ExceptionsDigest = nil, ""
+
+	w.reconcile(10)
+	g.Expect(w.finding.Spec.History.ChangeTime.Time).To(BeTemporally("==", march(1).Time), "no sink is notified")
+	rows, missing := w.export(11, 5, w.rules)
+	g.Expect(rows[flawID(1)]).To(HaveKeyWithValue("Exception reason", "Unreachable"))
+	g.Expect(rows[flawID(2)]).To(HaveKeyWithValue("Exception", "unknown"))
+	g.Expect(missing).To(ContainSubstring("Suppression is unknown"))
+}
+
+func TestAHistoryKeepsItsSizeThroughAYearOfRenewals(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t}
+	for n := range 500 {
+		w.flaws = append(w.flaws, n)
+	}
+	for day := 1; day <= 361; day += 30 {
+		for _, n := range w.flaws {
+			spec := ruleFor(n, strings.Repeat("reason ", 20))
+			spec.ExpiresAt = new(march(day + 40))
+			w.suppress(fmt.Sprint("rule-", n), day, spec)
+		}
+		w.reconcile(day)
+		text, _ := json.Marshal(w.finding.Spec.History)
+		g.Expect(len(text)).To(BeNumerically("<=", history.MaxBytes))
+	}
+
+	_, missing := w.export(363, 362, w.rules)
+	g.Expect(missing).NotTo(ContainSubstring("Suppression is unknown"))
+	_, missing = w.export(363, 300, w.rules)
+	g.Expect(missing).To(ContainSubstring("size limit"))
+}
+
+func TestAFixWithoutAPolicyIsRecordedAndTheGapIsNamed(t *testing.T) {
+	for _, remaining := range [][]int{{2}, nil} {
+		g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1, 2}}
+		w.reconcile(1)
+		w.hasNoPolicy = true
+		w.reconcile(5)
+		w.hasNoPolicy, w.flaws, w.build = false, remaining, 1
+		w.reconcile(8)
+
+		rows, missing := w.export(10, 9, w.rules)
+		g.Expect(rows[flawID(1)]).To(HaveKeyWithValue("State", "Fixed"))
+		g.Expect(missing).To(ContainSubstring("namespace shop from Mar 5, 2026 12:00 UTC to Mar 8"))
+		_, missing = w.export(10, 4, w.rules)
+		g.Expect(missing).To(BeEmpty())
+	}
+}
+
+func TestAnExportNamesOutagesAndDeletedNamespaces(t *testing.T) {
+	g := NewWithT(t)
+	var status candorv1alpha1.ClusterSignalPolicyStatus
+	check := func(day int, started map[string]int) {
+		existing := map[string]history.Namespace{}
+		for name, start := range started {
+			existing[name] = history.Namespace{Created: march(start).Time, FirstFinding: march(start).Time}
+		}
+		status.NamespaceRecords = history.NextNamespaces(status.NamespaceRecords, existing, history.DefaultRetention, march(day).Time)
+	}
+	missing := func(firstDay, lastDay int) string {
+		s := load.Snapshot{Time: march(60).Time, Findings: []candorv1alpha1.Finding{newRecordedFinding("shop", "trivy", group("CVE-1", 1, nil))}}
+		s.Policies.Cluster = []candorv1alpha1.ClusterSignalPolicy{{Status: status}}
+		return strings.Join(exportOf(t, s, firstDay, lastDay).Missing, " ")
+	}
+
+	check(3, map[string]int{"shop": 1, "retired": 1, "recreated": 1})
+	g.Expect(missing(4, 9)).To(BeEmpty())
+	g.Expect(missing(1, 9)).To(ContainSubstring("Before Mar 3"))
+
+	previews := map[string]int{"shop": 1, "recreated": 19}
+	for n := range 3000 {
+		previews[fmt.Sprint("preview-", n)] = 20
+	}
+	check(20, previews)
+	check(21, map[string]int{"shop": 1, "recreated": 19})
+	g.Expect(missing(4, 9)).To(HaveSuffix("2 deleted namespaces are missing: recreated, retired."))
+	g.Expect(missing(4, 31)).To(And(ContainSubstring(": recreated, retired, preview-"), ContainSubstring("Further namespaces")))
+
+	check(22, map[string]int{"shop": 1, "recreated": 19, "retired": 1}) // from a backup
+	g.Expect(missing(4, 9)).To(HaveSuffix("missing: recreated."))
+
+	for day := 30; day < 50; day += 2 {
+		status.Outages = history.AddGap(status.Outages, candorv1alpha1.TimeSpan{StartTime: march(day), EndTime: march(day + 1)})
+	}
+	g.Expect(status.Outages).To(HaveLen(8))
+	g.Expect(missing(4, 31)).To(ContainSubstring("not running from Mar 30"))
+	g.Expect(missing(4, 29)).NotTo(ContainSubstring("not running"))
+}
