@@ -70,6 +70,8 @@ type record struct {
 	firstSeen, closed time.Time
 	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged package.
 	wasFixed bool
+	// lacksPolicy is true from the time when a gap in the policy closes the ID until Candor reads a report again.
+	lacksPolicy bool
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
 	fixSeen, lostFix, fixLostTime time.Time
 	isSuppressed                  bool
@@ -129,10 +131,13 @@ func (s *simulation) observe(w *workload) {
 	}
 	fixed := sets.New[string]()
 	for id, r := range w.records {
-		if _, isSelected := selected[id]; isSelected || !r.isOpen() {
+		isGone := !reported.Has(id) && !s.isPaused
+		isLateFix := r.lacksPolicy && isGone && !w.keepsAnyPackage(id)
+		r.lacksPolicy = s.isPaused && (r.isOpen() || r.lacksPolicy)
+		mayClose := r.isOpen() || isLateFix
+		if _, isSelected := selected[id]; isSelected || !mayClose {
 			continue
 		}
-		isGone := !reported.Has(id) && !s.isPaused
 		r.closed, r.wasFixed = now, isGone && !w.keepsAnyPackage(id)
 		if isGone && !r.wasFixed {
 			s.counts["vanished from the same image"]++
