@@ -58,7 +58,7 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
 // maxReasonBytes is the maximum length, in bytes, of the Suppression reason that is copied to a Finding.
-const maxReasonBytes = 256
+const maxReasonBytes = suppression.MaxSharedReasonBytes
 
 // Reconciler manages a Finding's status, but does not record deliveries in notifiedStates. It also creates Explanations as needed and
 // deletes closed Findings whose retention period has elapsed.
