@@ -31,7 +31,7 @@ const (
 
 // addUpdates adds the messages about the offers that the sink has not received, for any kind of sink. They wait until the summary is
 // recorded, then for one window from the oldest offer, or up to maxScanDelay while other images are unfinished. Only chat receives
-// trade-offs, unconfirmed offers and withdrawals. A pull request that opens later causes a second message only in chat, and only if it
+// withdrawals, and offers that need a review. A pull request that opens later causes a second message only in chat, and only if it
 // removes a new exploit. followups.go leaves the other changes to the daily message.
 func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
@@ -132,8 +132,8 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// Versions before 0.11.0 did not record whether a message had the link, and an upgrade must not repeat it.
 			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
 			continue
-		case !isChat && u.Status.TradeOff != nil, !isChat && u.Status.Offer().Unconfirmed != nil, !isChat && imageupdate.IsHarmful(u.Status.Offer()):
-			// A program may deploy whatever it receives, but these need a person's decision. Alertmanager does not receive them either.
+		case !isChat && len(judgment.ListReviews(u, u.Status.Offer())) > 0:
+			// A program may deploy whatever it receives, but this offer needs a person's decision. Alertmanager does not receive it either.
 			continue
 		case isChat && step.AwaitsRollout:
 			// Git already has the version. If the rollout needs a person, addFailures or the digest reports that.

@@ -164,3 +164,26 @@ func TestOnlyChatReceivesAnotherToolsVersionOutsideTheScope(t *testing.T) {
 	u.Status.PullRequest.Judgments = nil
 	g.Expect(updateMessages(newUpdateTarget("Slack", now), []candorv1alpha1.ImageUpdate{u}, now.Add(time.Hour))).To(BeEmpty())
 }
+
+func TestOnlyChatReceivesAProposalThatNeedsADecision(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	harmful, unversioned := newProposal("web", now), newProposal("web", now)
+	harmful.Status.Proposal.Chart = &candorv1alpha1.ChartUpdate{
+		Name: "web", Version: "1.0.1", Harms: []candorv1alpha1.Harm{{Type: candorv1alpha1.HarmDeleted, Kind: "Namespace", Name: "jobs"}},
+	}
+	unversioned.Spec.Image.Tag, unversioned.Status.Proposal.Tag = "latest", "latest"
+
+	for warning, u := range map[string]candorv1alpha1.ImageUpdate{"deletes Namespace jobs with all its resources": harmful, "any version": unversioned} {
+		g := NewWithT(t)
+		messagesFor := func(sinkType candorv1alpha1.SinkType) []Message {
+			return updateMessages(newUpdateTarget(sinkType, now), []candorv1alpha1.ImageUpdate{u}, now.Add(time.Hour))
+		}
+		for _, program := range []candorv1alpha1.SinkType{"Webhook", "Alertmanager", "CloudEvents"} {
+			g.Expect(messagesFor(program)).To(BeEmpty(), "%s: %s", program, warning)
+		}
+
+		chat := messagesFor(candorv1alpha1.SinkSlack)
+		g.Expect(chat).To(HaveLen(1), warning)
+		g.Expect(chat[0].Request()).To(HaveField("Body", ContainSubstring(warning)))
+	}
+}

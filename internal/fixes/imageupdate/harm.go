@@ -34,6 +34,12 @@ func LosesData(c *candorv1alpha1.Candidate) bool {
 	return IsHarmful(c) && slices.ContainsFunc(c.Chart.Harms, isLoss)
 }
 
+// ChangesImmutableField reports whether the API server would refuse a change that c makes. c can be nil.
+func ChangesImmutableField(c *candorv1alpha1.Candidate) bool {
+	isRefusal := func(harm candorv1alpha1.Harm) bool { return harm.Type == candorv1alpha1.HarmRefused }
+	return IsHarmful(c) && slices.ContainsFunc(c.Chart.Harms, isRefusal)
+}
+
 // AvoidsHarm reports whether other does harm, and c does none and removes as much.
 func AvoidsHarm(c, other *candorv1alpha1.Candidate) bool {
 	return isMoreHarmful(other, c) && slices.Compare(netGain(c), netGain(other)) >= 0

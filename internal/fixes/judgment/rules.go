@@ -194,7 +194,7 @@ var rules = []Rule{
 	},
 	{
 		Objection: candorv1alpha1.ObjectionImmutableField, Effect: Review, Reason: string(candorv1alpha1.ObjectionImmutableField),
-		applies: func(r *Row) bool { return imageupdate.IsHarmful(r.Candidate) },
+		applies: func(r *Row) bool { return imageupdate.ChangesImmutableField(r.Candidate) },
 		step:    describeHarm,
 		Fact:    "changes an immutable field",
 		Comment: "Review this pull request before you merge it, because {update} changes an immutable field.",

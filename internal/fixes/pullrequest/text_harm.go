@@ -27,3 +27,10 @@ func writeHarms(b *strings.Builder, c *candorv1alpha1.Candidate) {
 	}
 	fmt.Fprintf(b, "\n%s\n", imageupdate.AdviseOnHarm(c))
 }
+
+// listHarms is like writeHarms for the start of a comment.
+func listHarms(c *candorv1alpha1.Candidate) string {
+	var b strings.Builder
+	writeHarms(&b, c)
+	return strings.TrimLeft(b.String()+"\n", "\n")
+}

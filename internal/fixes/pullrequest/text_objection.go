@@ -120,7 +120,7 @@ func ObjectionComment(f Facts) (text, marker string) {
 	case len(sentences) == 0:
 		return "The earlier reasons for a review no longer apply.\n\n" + withdrawalMarker, withdrawalMarker
 	default:
-		return formatObjections(sentences), objectionMarker(sentences)
+		return listHarms(f.own()) + formatObjections(sentences), objectionMarker(sentences)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -89,4 +90,25 @@ var _ = It("keeps the proposals and pull requests of version 0.4.0 without a sca
 	checkGitAgain()
 	Expect(cost()[:3]).To(Equal(before[:3]))
 	Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("State", "open"), HaveField("State", "open")))
+})
+
+var _ = It("compares the resources of a chart version that version 0.13.0 has proposed", Label("scenario"), func(ctx SpecContext) {
+	t := deploy(ctx, withFlux("HelmRepository", helmRepository, helmRelease))
+	isSettled := And(HaveField("Status.Scan.Jobs", BeEmpty()), HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
+	t.waitUntil(ctx, t.worker, 5*time.Second, isSettled)
+	t.waitUntil(ctx, t.front, 5*time.Second, isSettled)
+	running.Stop()
+	running = nil
+
+	u := t.waitUntil(ctx, t.front, 0, Not(BeNil()))
+	u.Status.RegistryCheck.InputsHash, _, _ = strings.Cut(u.Status.RegistryCheck.InputsHash, "-")
+	u.Status.Proposal.Chart.ResourcesCompared = false
+	u.Status.Candidates[0].Chart.ResourcesCompared = false
+	Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
+	jobs := t.countWrites("jobs")
+
+	restart(ctx, nil)
+	t.waitUntil(ctx, t.front, 0, And(isSettled, HaveField("Status.Proposal.Chart.ResourcesCompared", BeTrue())))
+	fence(ctx)
+	Expect(t.countWrites("jobs")).To(Equal(jobs))
 })
