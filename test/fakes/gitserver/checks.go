@@ -11,7 +11,7 @@ import (
 )
 
 // getStatus has the state "pending" because no commit has statuses.
-func (g gitHub) getStatus(r *http.Request) (int, any) {
+func (g gitHub) getStatus(*http.Request) (int, any) {
 	if g.HidesChecks {
 		return http.StatusForbidden, notAccessible
 	}
