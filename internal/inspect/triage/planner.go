@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -39,11 +40,13 @@ type Planner struct {
 	policies policy.Set
 	rules    RuleSet
 	now      time.Time
+	// reasons returns the result of Rules.ReasonsByDigest.
+	reasons func() map[string]string
 }
 
 // NewPlanner returns a Planner for Findings in the namespaces of the policies.
 func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
-	return &Planner{Search: NewSearch(), policies: policies, rules: rules, now: now}
+	return &Planner{Search: NewSearch(), policies: policies, rules: rules, now: now, reasons: sync.OnceValue(rules.Rules.ReasonsByDigest)}
 }
 
 var reportTypes = provider.ReportTypes()
