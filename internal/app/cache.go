@@ -68,7 +68,7 @@ var cachedMetadata = sets.New(
 
 // cacheOptions returns the options for the manager's cache. To save memory, the cache drops fields that the controllers do not read.
 func cacheOptions() ctrlcache.Options {
-	options := ctrlcache.Options{DefaultTransform: transformCached, ByObject: map[client.Object]ctrlcache.ByObject{}}
+	options := ctrlcache.Options{DefaultTransform: dropUnreadMetadata, ByObject: map[client.Object]ctrlcache.ByObject{}}
 	for _, kind := range reader.ObjectKinds {
 		options.ByObject[reportstore.ObjectType(kind)] = ctrlcache.ByObject{Transform: func(o any) (any, error) { return o, nil }} // already minimal
 	}
@@ -132,14 +132,6 @@ func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, err
 	var err error
 	guard.Cache, err = ctrlcache.New(cfg, options)
 	return cache.SharingCache{Cache: guard}, err
-}
-
-// transformCached translates deprecated fields, so that controllers see only the current names, and drops unread metadata.
-func transformCached(object any) (any, error) {
-	if o, ok := object.(interface{ TranslateDeprecated() []string }); ok {
-		o.TranslateDeprecated()
-	}
-	return dropUnreadMetadata(object)
 }
 
 // dropUnreadMetadata strips the metadata that the controllers do not read. Users can store up to a megabyte of metadata in each custom

@@ -108,12 +108,12 @@ func addPipelines(b *builder, workers int) error {
 	cluster := o.ClusterID
 	if cluster == "" {
 		var err error
-		if cluster, err = fleetcontroller.ClusterID(context.Background(), b.mgr.GetAPIReader()); err != nil {
+		if cluster, err = fleetcontroller.ClusterID(context.Background(), b.apiReader); err != nil {
 			return err
 		}
 	}
 	f.pipelines = fleetcontroller.NewPipelineSyncer(fleetcontroller.PipelineConfig{
-		Client: b.mgr.GetClient(), Reader: b.mgr.GetAPIReader(), API: f.client,
+		Client: b.mgr.GetClient(), Reader: b.apiReader, API: f.client,
 		Inventory:  fleetcontroller.NewPipelineInventory(f.client.ListPipelines, f.clock, o.DriftInterval),
 		Collectors: f.collectorCache, CollectorPollInterval: o.CollectorPollInterval,
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: f.clock, Metrics: f.metrics, Cluster: cluster, RetiredClusters: o.retiredClusters(),
@@ -208,7 +208,7 @@ func addExternalSyncs(b *builder, workers int) error {
 	f.metrics.CountExternalSyncs(b.mgr)
 	return fleetcontroller.SetupExternalSyncs(b.mgr, b.controllerOptions(workers), fleetcontroller.NewExternalSyncSyncer(
 		fleetcontroller.ExternalSyncConfig{
-			Client: b.mgr.GetClient(), Secrets: b.mgr.GetAPIReader(), Sources: opener,
+			Client: b.mgr.GetClient(), Secrets: b.apiReader, Sources: opener,
 			Collectors: f.collectorCache, Selectors: f.selectors, Attributes: f.externalAttributes, Tenancy: f.tenancy, EnqueueCollectors: f.collectors.EnqueueIDs,
 			SecretSelector: selector, TargetRate: o.TargetRate, TargetBurst: o.TargetBurst,
 			Recorder: b.mgr.GetEventRecorder("candor"), Clock: f.clock, Metrics: f.metrics,

@@ -100,14 +100,14 @@ func addImageUpdates(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
-	sources := updatecontroller.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
+	sources := updatecontroller.Sources{Client: c, APIReader: b.apiReader, Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
 	r := &updatecontroller.Reconciler{
 		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts, ScanAPIs: b.fixes.scanAPIs,
 		Platforms: platforms, Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
 		Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 		NetworkHash: imageupdate.Hash(b.options.Fixes.RegistryAllowCIDRs, b.options.Fixes.RegistryMirrors),
 	}
-	orphans := &updatecontroller.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
+	orphans := &updatecontroller.OrphanReconciler{Client: c, APIReader: b.apiReader, ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		(&updatecontroller.InventoryReconciler{Sources: sources, Origins: r.Origins}).SetupWithManager(b.mgr, b.controllerOptions(1)),
 		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))

@@ -185,7 +185,7 @@ func addExplanations(b *builder, workers int) error {
 		return err
 	}
 	r := &explain.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: b.models, Ledger: b.ledger,
+		Client: b.mgr.GetClient(), APIReader: b.apiReader, Models: b.models, Ledger: b.ledger,
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: metrics, Watchdog: b.watchdog,
 	}
 	err := r.SetupWithManager(b.mgr, lifecycle.NewOptions(b.deps.Clock, workers, func(explain.CallSlot) string { return "" }))

@@ -104,7 +104,7 @@ func addNotifications(b *builder, workers int) error {
 	sinks.Secrets, sinks.Clock = b.secrets, b.deps.Clock
 	sinks.Timeout = cmp.Or(b.deps.SinkTimeout, notification.DefaultSinkTimeout)
 	r := &notification.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.apiReader, Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Reports: b.cluster, Exploits: b.exploits, ClusterNamespace: b.providers.ClusterNamespace, Page: o.UIURL,
 		Metrics: b.metrics, Watchdog: b.watchdog, Cluster: o.ClusterName, GroupingDelay: o.GroupingDelay, DigestInterval: o.DigestInterval,
 		Grace: b.options.EvidenceGrace,

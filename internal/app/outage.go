@@ -21,7 +21,7 @@ func (b *builder) readOutage(ctx context.Context) candorv1alpha1.TimeSpan {
 	}
 
 	var lease coordinationv1.Lease
-	err := b.mgr.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: b.options.leaseNamespace(), Name: leaseName}, &lease)
+	err := b.apiReader.Get(ctx, client.ObjectKey{Namespace: b.options.leaseNamespace(), Name: leaseName}, &lease)
 	if client.IgnoreNotFound(err) != nil {
 		ctrl.Log.Error(err, "Failed to read when a manager last ran, so exports will not name that outage")
 	}

@@ -95,7 +95,7 @@ func (b *builder) connect(reportType findings.ReportType) (findings.Connection, 
 func (b *builder) findUID(ctx context.Context, namespace, kind, name string) (string, error) {
 	workload := &metav1.PartialObjectMetadata{}
 	workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
-	err := b.mgr.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, workload)
+	err := b.apiReader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, workload)
 	if apierrors.IsForbidden(err) {
 		return "", findings.ErrWorkloadForbidden
 	}

@@ -56,7 +56,7 @@ func (o *PullRequestOptions) argoNamespaces() []string {
 
 func addPullRequests(b *builder, workers int) error {
 	r := &pullrequest.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Git: b.fixes.git, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.apiReader, Git: b.fixes.git, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Metrics: b.fixes.pullRequestMetrics, Watchdog: b.watchdog, ClusterNamespace: b.providers.ClusterNamespace,
 		Cluster: b.options.Notify.ClusterName, Page: b.options.Notify.UIURL, Process: b.process,
 	}

@@ -89,7 +89,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 		}
 	}
 	b.receiver = &report.SignalReceiver{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: b.secrets,
+		Client: b.mgr.GetClient(), APIReader: b.apiReader, Secrets: b.secrets,
 		Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics, Retention: b.options.FindingRetention,
 	}
 	server := newReceiverServer(port)

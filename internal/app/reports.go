@@ -31,7 +31,7 @@ func (b *builder) addSources(r *report.Reconciler) error {
 	selection := report.SelectionReconciler{Client: b.mgr.GetClient(), Gates: map[string]*crdgate.Gate{}}
 	for _, reportType := range b.providers.ReportTypes.Watched() {
 		gate := &crdgate.Gate{
-			CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
+			CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.apiReader, Log: b.mgr.GetLogger().WithName("gate"),
 			NewInformer: func(ctx context.Context, onError func(error)) (toolscache.SharedIndexInformer, error) {
 				return b.providers.NewInformer(b.mgr, reportType, func(c reportstore.ReportChange) { r.HandleReportChange(ctx, reportType, c) }, onError)
 			},

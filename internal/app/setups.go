@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/uuid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -39,6 +40,7 @@ import (
 	"github.com/candor-dev/candor/internal/migrate"
 	"github.com/candor-dev/candor/internal/watch/crdgate"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // setup describes a controller and its admission webhook.
@@ -134,6 +136,8 @@ type builder struct {
 	secrets   *secrets.Secrets
 	fixes     fixClients
 	fleet     *fleet
+	// apiReader bypasses the cache.
+	apiReader client.Reader
 	// outage is the time without a manager before this one started.
 	outage candorv1alpha1.TimeSpan
 	// process identifies this run of the manager.
@@ -164,15 +168,16 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	for i := range reportTypes {
 		reportTypes[i] = reportTypes[i].WithClusterNamespace(clusterNamespace)
 	}
+	apiReader := listwatch.TranslatingReader{Reader: mgr.GetAPIReader()}
 	b := &builder{
-		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
+		mgr: mgr, apiReader: apiReader, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
 		providers: &reportstore.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list).WithMemoryLimit(options.Memory.Container),
-		secrets:   secrets.NewSecrets(mgr.GetAPIReader(), deps.Clock),
+		secrets:   secrets.NewSecrets(apiReader, deps.Clock),
 		exploits:  &exploits.Store{},
-		ledger:    &migrate.Ledger{APIReader: mgr.GetAPIReader()},
+		ledger:    &migrate.Ledger{APIReader: apiReader},
 	}
-	b.cluster = reportstore.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
+	b.cluster = reportstore.NewCluster(b.providers, mgr.GetCache(), apiReader, deps.Clock)
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	b.fixes, err = b.newFixClients()
@@ -248,7 +253,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 
 func addReports(b *builder, workers int) error {
 	r := &report.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.apiReader, Cluster: b.cluster, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, NewsWindow: b.options.Notify.GroupingDelay, Metrics: b.metrics, Exploits: b.exploits,
 		Retention: b.options.FindingRetention,
 	}
@@ -284,7 +289,7 @@ func addFindings(b *builder, workers int) error {
 	r := &finding.Reconciler{
 		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Retention: b.options.FindingRetention, Metrics: b.metrics,
-		Explanations: &explain.Requester{Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: b.models, Clock: b.deps.Clock},
+		Explanations: &explain.Requester{Client: b.mgr.GetClient(), APIReader: b.apiReader, Models: b.models, Clock: b.deps.Clock},
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
@@ -304,7 +309,7 @@ func addSignalPolicies(b *builder, workers int) error {
 }
 
 func addOpenReports(b *builder, workers int) error {
-	r := &publish.OpenReportsReconciler{Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader()}
+	r := &publish.OpenReportsReconciler{Client: b.mgr.GetClient(), APIReader: b.apiReader}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 

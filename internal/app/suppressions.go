@@ -29,7 +29,7 @@ func addSuppressions(b *builder, workers int) error {
 	}
 	c, clock := b.mgr.GetClient(), b.deps.Clock
 	sources := &vexsource.Reconciler{
-		Client: c, APIReader: b.mgr.GetAPIReader(), HTTP: httpClient, Cluster: b.cluster, Exploits: b.exploits, Clock: clock,
+		Client: c, APIReader: b.apiReader, HTTP: httpClient, Cluster: b.cluster, Exploits: b.exploits, Clock: clock,
 	}
 	return errors.Join(
 		(&status.SuppressionReconciler{Client: c, Clock: clock}).SetupWithManager(b.mgr, b.controllerOptions(workers)),

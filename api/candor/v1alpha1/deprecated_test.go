@@ -37,6 +37,10 @@ func TestDeprecatedSignalPolicyNamesAreTranslated(t *testing.T) {
 	expect(t, "webhookReceiver: {staleAfter: 0s, staleAfterHours: 168}", "webhookReceiver: {staleAfterHours: 168}", 1)
 }
 
+func TestAClusterSignalPolicysUnknownSeverityIsTranslated(t *testing.T) {
+	expectTranslation[ClusterSignalPolicy](t, "unknownSeverity: High", "unknownSeverity: HIGH", 1)
+}
+
 func TestDeprecatedOperatingPolicyNamesAreTranslated(t *testing.T) {
 	expect := expectTranslation[OperatingPolicy]
 	expect(t, "budget: {maxCostMicros: 2500000}, namespaceBudget: {maxCalls: 2, maxCostMicros: 0}",

@@ -84,6 +84,5 @@ func GetOperatingPolicy(ctx context.Context, reader client.Reader) (*candorv1alp
 	} else if err != nil {
 		return nil, fmt.Errorf("reading the OperatingPolicy: %w", err)
 	}
-	operatingPolicy.TranslateDeprecated() // the reader may bypass the cache
 	return &operatingPolicy, nil
 }

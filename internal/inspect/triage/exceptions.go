@@ -43,7 +43,6 @@ func NewRuleSet(resources suppression.Resources) RuleSet {
 	}
 	for i := range resources.Suppressions {
 		s := &resources.Suppressions[i]
-		s.TranslateDeprecated()
 		useStatus(s.Generation, &s.Spec, s.Status)
 		created[[3]string{suppression.KindSuppression, s.Namespace, s.Name}] = suppression.CreationTime(s)
 	}

@@ -40,8 +40,8 @@ func (e *UndecodableError) IsStatusOnly() bool {
 
 func (e *UndecodableError) kind() string { return e.Object.GetObjectKind().GroupVersionKind().Kind }
 
-// Unmarshal decodes data into a copy of empty, and skips metadata.managedFields. If values outside the metadata cannot be decoded, the
-// error is an *UndecodableError.
+// Unmarshal decodes data into a copy of empty, skips metadata.managedFields, and translates deprecated names. If values outside the
+// metadata cannot be decoded, the error is an *UndecodableError.
 func Unmarshal(data []byte, empty client.Object) (client.Object, error) {
 	return unmarshal(data, empty, withoutManagedFields)
 }
@@ -51,10 +51,11 @@ func unmarshal(data []byte, empty client.Object, options json.Options) (client.O
 	for {
 		object := empty.DeepCopyObject().(client.Object)
 		err := json.Unmarshal(data, object, lenient, options)
-		if err == nil && fields == nil {
-			return object, nil
-		}
 		if err == nil {
+			translate(object)
+			if fields == nil {
+				return object, nil
+			}
 			return nil, &UndecodableError{Fields: fields, Object: object, JSON: data}
 		}
 		invalid, ok := errors.AsType[*json.SemanticError](err)

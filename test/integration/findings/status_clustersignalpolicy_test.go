@@ -63,6 +63,12 @@ var _ = Describe("ClusterSignalPolicies", func() {
 			HaveField("Status.ClusterPolicies", BeEmpty())))
 	})
 
+	It("treat a deprecated value like its replacement", func(ctx SpecContext) {
+		team := NewPlatform(ctx, trivy, func(s *ClusterPolicySpec) { s.UnknownSeverity = "High" }).AddTeam(ctx)
+		team.Scan(ctx, "web", []any{builder.Vulnerability("CVE-2034-0003", "xz", "UNKNOWN")})
+		Eventually(team.Finding(ctx, "web")).Should(And(Not(BeNil()), HaveField("Spec.Severity", BeEquivalentTo("HIGH"))))
+	})
+
 	It("report an invalid selector", func(ctx SpecContext) {
 		p := NewPlatform(ctx, trivy)
 		p.Update(ctx, func(s *ClusterPolicySpec) {

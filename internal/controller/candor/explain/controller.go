@@ -228,9 +228,6 @@ func (r *Reconciler) confirmRequest(ctx context.Context, request *explanation.Pe
 	if err != nil {
 		return nil, err
 	}
-	for i := range policies {
-		policies[i].TranslateDeprecated()
-	}
 	mode, err := r.Models.ObserveMode(ctx, operatingPolicy)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ package v1alpha1
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -40,6 +41,7 @@ func (v clusterPolicyValidator) ValidateUpdate(_ context.Context, old, p *candor
 	if old.Generation == p.Generation {
 		return nil, nil
 	}
+	old.TranslateDeprecated()
 	return v.validate(new(policy.FromCluster(old)), p)
 }
 
@@ -51,10 +53,11 @@ func (v clusterPolicyValidator) ValidateDelete(context.Context, *candorv1alpha1.
 func (v clusterPolicyValidator) validate(
 	old *candorv1alpha1.SignalPolicy, p *candorv1alpha1.ClusterSignalPolicy,
 ) (admission.Warnings, error) {
+	deprecated := p.TranslateDeprecated()
 	converted := policy.FromCluster(p)
 	if problems := validation.NamespaceSelector(p.Spec.NamespaceSelector); len(problems) > 0 {
 		return nil, apierrors.NewInvalid(candorv1alpha1.GroupVersion.WithKind(converted.Kind).GroupKind(), p.Name, problems)
 	}
 	converted.Spec.Providers = p.Spec.Providers
-	return append(validation.SignalPolicy(old, &converted, v.providers), validation.ClusterFixes(p)...), nil
+	return slices.Concat(deprecated, validation.SignalPolicy(old, &converted, v.providers), validation.ClusterFixes(p)), nil
 }

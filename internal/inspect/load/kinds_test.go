@@ -1,0 +1,36 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package load
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/go-json-experiment/json/jsontext"
+	. "github.com/onsi/gomega"
+)
+
+func TestADeprecatedNameIsReadLikeItsReplacement(t *testing.T) {
+	for _, test := range []struct {
+		kind                *Kind
+		deprecated, current string
+	}{
+		{Policies, `"onlyFixable": true`, `"ignoreUnfixed": true`},
+		{Policies, `"unknownSeverity": "Low"`, `"unknownSeverity": "LOW"`},
+		{Policies, `"sinks": [{"urlFrom": {"name": "a"}}]`, `"sinks": [{"urlSecretRef": {"name": "a"}}]`},
+		{ClusterPolicies, `"unknownSeverity": "High"`, `"unknownSeverity": "HIGH"`},
+		{OperatingPolicies, `"namespaceBudget": {"maxCalls": 2}`, `"defaultNamespaceBudget": {"maxCalls": 2}`},
+		{Suppressions, `"state": "AcceptedRisk"`, `"category": "AcceptedRisk"`},
+		{Pipelines, `"adoptionPolicy": "Always"`, `"adoptionPolicy": "IfUnmanaged"`},
+	} {
+		g := NewWithT(t)
+		read := func(spec string) any {
+			_, value, err := test.kind.Read(jsontext.NewDecoder(strings.NewReader(`{"spec": {` + spec + `}}`)))
+			g.Expect(err).NotTo(HaveOccurred())
+			return value
+		}
+
+		g.Expect(read(test.deprecated)).To(And(Equal(read(test.current)), Not(Equal(read("")))), test.deprecated)
+	}
+}
