@@ -65,12 +65,7 @@ func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Du
 	return max(start.Add(period).Sub(now), 0)
 }
 
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
-}
+func later(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // earlier returns the earlier of two times. If one is zero, it returns the other.
 func earlier(a, b time.Time) time.Time {

@@ -40,12 +40,7 @@ func quoteAll(items []string) []string {
 }
 
 // truncate limits text to the given number of characters.
-func truncate(text string, characters int) string {
-	if runes := []rune(text); len(runes) > characters {
-		return string(runes[:characters])
-	}
-	return text
-}
+func truncate(text string, characters int) string { return fmt.Sprintf("%.*s", characters, text) }
 
 // formatCount formats n followed by noun, for example "1 collector" or "2 collectors".
 func formatCount(n int, noun string) string {

@@ -34,16 +34,3 @@ func Decode(content []byte) ([]byte, error) {
 	}
 	return bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n")), nil
 }
-
-// SelectDecoder returns the decoder for a file that begins with start. Encodings other than UTF-16 need no decoding, because all fields
-// that Candor reads are ASCII.
-func SelectDecoder(start []byte) transform.Transformer {
-	switch {
-	case len(start) >= 4 && start[0] == 0 && start[2] == 0:
-		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
-	case len(start) >= 4 && start[1] == 0 && start[3] == 0:
-		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
-	default:
-		return unicode.BOMOverride(transform.Nop)
-	}
-}

@@ -14,6 +14,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 const (
@@ -52,10 +54,7 @@ func (e *entries) add(chart string, v Version) error {
 
 // parseIndex reads an index.yaml one version at a time. A YAML library would need more than ten times its size in memory.
 func parseIndex(body io.Reader) (*entries, error) {
-	r, e := bufio.NewReader(body), &entries{charts: map[string][]Version{}}
-	if mark, _ := r.Peek(3); string(mark) == "\ufeff" {
-		_, _ = r.Discard(len(mark))
-	}
+	r, e := bufio.NewReader(transform.NewReader(body, unicode.BOMOverride(transform.Nop))), &entries{charts: map[string][]Version{}}
 	if start, _ := r.Peek(64); bytes.HasPrefix(bytes.TrimSpace(start), []byte("{")) {
 		return e, parseJSON(r, e)
 	}

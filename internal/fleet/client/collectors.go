@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	"google.golang.org/protobuf/encoding/protowire"
@@ -136,11 +135,7 @@ func (v *collectorV2) convert(states stringPool) Collector {
 }
 
 func truncateError(message string) string {
-	end := min(len(message), maxConfigError)
-	for end < len(message) && !utf8.RuneStart(message[end]) {
-		end--
-	}
-	return message[:end]
+	return strings.ToValidUTF8(message[:min(len(message), maxConfigError)], "")
 }
 
 // listUnpaged lists all collectors in a single request to version 1 of the API. It decodes the collectors one at a time because a fully

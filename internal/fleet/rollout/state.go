@@ -72,12 +72,7 @@ func lastChange(c *fleetclient.Collector, matchers []matcher.Matcher, updated ti
 	return updated
 }
 
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
-}
+func later(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
 // fetchError matches the error of a collector's own request to Fleet Management, which starts with a Connect code or an HTTP status. Alloy
 // reports it in the same way as an invalid configuration.

@@ -32,7 +32,7 @@ func TestAllFormsOfAFileGiveTheSamePlan(t *testing.T) {
 	} {
 		for _, e := range []encoding.Encoding{
 			unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
-			unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
+			unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
 		} {
 			for _, lineEnd := range []string{"\n", "\r\n"} {
 				plan, err := planFile(t, must(e.NewEncoder().String(strings.ReplaceAll(content, "\n", lineEnd))), Catalog{})

@@ -12,10 +12,10 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
+	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/candor-dev/candor/internal/findings/textfile"
 	"github.com/candor-dev/candor/internal/formats/sparse"
 )
 
@@ -49,15 +49,9 @@ func (s resourceSize) exceeds(maxBytes int) bool { return s.bytes > maxBytes || 
 
 // readResources calls visit with some fields of each resource in a JSON or YAML file. The file can have lists and single resources.
 func readResources(content io.Reader, fields sparse.Fields, visit func(*unstructured.Unstructured) error) error {
-	raw := bufio.NewReader(content)
-	start, err := raw.Peek(sniffBytes)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return err
-	}
-
-	s := &resourceStream{text: transform.NewReader(raw, textfile.SelectDecoder(start)), fields: fields, visit: visit}
+	s := &resourceStream{text: transform.NewReader(content, unicode.BOMOverride(transform.Nop)), fields: fields, visit: visit}
 	text := bufio.NewReader(s)
-	start, err = text.Peek(sniffBytes)
+	start, err := text.Peek(sniffBytes)
 	start = bytes.TrimSpace(start)
 	switch {
 	case len(start) == 0 && errors.Is(err, io.EOF):

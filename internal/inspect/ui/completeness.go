@@ -66,9 +66,4 @@ func describeLosses(c triage.Completeness, start time.Time) []string {
 	return texts
 }
 
-func latest(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
-}
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
