@@ -207,7 +207,7 @@ vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the cod
 
 .PHONY: verify
 verify: ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
-	hack/verify-unchanged.sh $(MAKE) --no-print-directory generate manifests docs bundle verify-compat tidy
+	hack/verify-unchanged.sh $(MAKE) --no-print-directory generate manifests docs bundle verify-crd-upgrade tidy
 	$(test_checks) -run TestChartInstallsWhatKustomizeInstalls ./packaging
 
 # One target runs at a time, even with -j, because verify rewrites the files that the others read.
@@ -218,10 +218,6 @@ presubmit: ## Run the checks to pass before you open a pull request; they need n
 .PHONY: tidy
 tidy:
 	for module in $(MODULES); do go mod tidy -C $$module; done
-
-.PHONY: verify-compat
-verify-compat: manifests docs verify-crd-upgrade ## Fail if a CRD, a flag or a metric has changed incompatibly since a release
-	go run ./hack/compat
 
 .PHONY: verify-crd-upgrade
 verify-crd-upgrade: manifests ## Fail if OLM v1 would refuse to upgrade the CRDs of RELEASED_COMMITS

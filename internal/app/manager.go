@@ -88,9 +88,6 @@ func Run(ctx context.Context, options Options) error {
 	for _, key := range options.Settings.Overridden {
 		ctrl.Log.Info("Ignoring a key in the settings ConfigMap because a flag or an environment variable takes precedence", "key", key)
 	}
-	for _, notice := range options.Deprecations {
-		ctrl.Log.Info("A deprecated option is set", "notice", notice)
-	}
 	for _, name := range options.UnknownVariables {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "variable", name)
 	}

@@ -109,8 +109,6 @@ type Options struct {
 
 	// UnknownVariables lists the CANDOR_* environment variables that do not correspond to a flag.
 	UnknownVariables []string
-	// Deprecations contains a notice for each deprecated flag or environment variable that is set.
-	Deprecations []string
 
 	// PrintVersion is true if the command should print its version and exit.
 	PrintVersion bool
@@ -183,22 +181,17 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 	if err != nil {
 		return options, err
 	}
-	if options.Deprecations, err = applyDeprecatedFlags(fs, lookup); err != nil {
-		return options, err
-	}
 	if fs.NArg() > 0 {
 		return options, fmt.Errorf("unexpected argument %q: specify flags as --name=value", fs.Arg(0))
 	}
 	return options, options.Settings.nameKeys(options.Validate())
 }
 
-// isFlagSet reports whether an argument or an environment variable sets the flag, under its current or its deprecated name.
+// isFlagSet reports whether an argument or an environment variable sets the flag.
 func isFlagSet(fs *flag.FlagSet, lookup func(string) (string, bool), name string) bool {
 	_, isSet := lookup(EnvName(name))
 	fs.Visit(func(f *flag.Flag) { isSet = isSet || f.Name == name })
-	return isSet || slices.ContainsFunc(deprecatedFlags, func(d deprecatedFlag) bool {
-		return d.replacement == name && isFlagSet(fs, lookup, d.name)
-	})
+	return isSet
 }
 
 // disableFleetControllers disables the Fleet Management controllers whose flags are not set. The tenant-policy controller stays enabled
@@ -256,7 +249,6 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.Receiver.addFlags(fs)
 	o.Fleet.addFlags(fs)
 	o.addPollerFlags(fs)
-	addDeprecatedFlags(fs)
 	o.olmCertDir = olmCertDir
 	o.Controllers = map[string]*ControllerOptions{}
 	for _, s := range setups() {

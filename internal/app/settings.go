@@ -16,6 +16,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
 const (
@@ -121,8 +123,7 @@ func (s *Settings) extendLookup(lookup func(string) (string, bool)) func(string)
 // findSettingFlag returns the flag that a key sets, or nil if there is none.
 func findSettingFlag(flags *flag.FlagSet, key string) *flag.Flag {
 	f := flags.Lookup(strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(key, envPrefix), "_", "-")))
-	if f == nil || EnvName(f.Name) != key || f.Name == flagVersion || f.Name == flagSettingsDir ||
-		slices.ContainsFunc(deprecatedFlags, func(d deprecatedFlag) bool { return d.name == f.Name }) {
+	if f == nil || EnvName(f.Name) != key || f.Name == flagVersion || f.Name == flagSettingsDir {
 		return nil
 	}
 	return f
@@ -131,11 +132,6 @@ func findSettingFlag(flags *flag.FlagSet, key string) *flag.Flag {
 // newUnknownKeyError omits the key's value, which might be a credential.
 func newUnknownKeyError(flags *flag.FlagSet, key string) error {
 	name := strings.TrimPrefix(strings.ToUpper(strings.ReplaceAll(strings.TrimLeft(key, "-"), "-", "_")), envPrefix)
-	for _, d := range deprecatedFlags {
-		if d.replacement != "" && EnvName(d.name) == envPrefix+name {
-			name = strings.TrimPrefix(EnvName(d.replacement), envPrefix)
-		}
-	}
 	switch {
 	case slices.Contains(proxyVariables, name):
 		return fmt.Errorf("unknown key. Rename it to %s", name)
@@ -182,11 +178,11 @@ func readSetting(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if !utf8.Valid(content) || slices.Contains(content, 0) {
+	text := secrettext.Decode(content)
+	if !utf8.ValidString(text) || strings.ContainsRune(text, 0) {
 		return "", errors.New("the value is not UTF-8 text. Save it as UTF-8")
 	}
 	var lines []string
-	text := strings.TrimPrefix(string(content), "\ufeff")
 	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
 		line = strings.TrimSpace(line)
 		if quotedValue.MatchString(line) {

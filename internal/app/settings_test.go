@@ -35,7 +35,7 @@ func mountSettings(t *testing.T, settings keys) string {
 func TestFlagsAndVariablesTakePrecedenceOverSettings(t *testing.T) {
 	g := NewWithT(t)
 	options, err := parseOptions(
-		keys{"CANDOR_CLUSTER_NAME": "", "CANDOR_FINDING_RETENTION": "2h", "CANDOR_LLM_KEY_FOLDER": "/variable"},
+		keys{"CANDOR_CLUSTER_NAME": "", "CANDOR_FINDING_RETENTION": "2h", "CANDOR_LLM_KEY_DIR": "/variable"},
 		"--webhook-port=9443", mountSettings(t, keys{
 			"CANDOR_EVIDENCE_GRACE": "4h", "CANDOR_CLUSTER_NAME": "prod", "CANDOR_FINDING_RETENTION": "3h", "CANDOR_WEBHOOK_PORT": "1",
 			"CANDOR_LLM_KEY_DIR": "/setting",
@@ -84,7 +84,6 @@ func TestSettingErrorsContainTheKeyAndTheRemedy(t *testing.T) {
 		{"NO_PROXY", ".svc;.cluster.local", "commas"},
 		{"NO_PROXY", "- .svc\n- .cluster.local\n", "commas"},
 		{"evidence-grace", "4h", "Rename it to CANDOR_EVIDENCE_GRACE"},
-		{"CANDOR_LLM_KEY_FOLDER", "/keys", "Rename it to CANDOR_LLM_KEY_DIR"},
 		{"https_proxy", "http://jane:" + secret + "@proxy.invalid", "Rename it to HTTPS_PROXY"},
 		{"CANDOR_SETTINGS_DIR", "/other", "Remove it"},
 		{"CANDOR_VERSION", "true", "Remove it"},
@@ -93,7 +92,7 @@ func TestSettingErrorsContainTheKeyAndTheRemedy(t *testing.T) {
 		{"CANDOR_EVIDENCE_GRACE", "48h", "between 0 and 24h"},
 		{"CANDOR_ENABLE_PIPELINE_CONTROLLER", "yes", "true or false"},
 		{"CANDOR_NOTIFICATION_ALLOW_CIDRS", "10.0.0.0/33", "Correct or remove"},
-		{"CANDOR_CLUSTER_NAME", "\xff\xfep\x00", "UTF-8"},
+		{"CANDOR_CLUSTER_NAME", "p\x00r\x00", "UTF-8"},
 		{"HTTPS_PROXY", "jane:" + secret + "@proxy.invalid:3128", "must be a URL"},
 	} {
 		t.Run(test.key+" "+test.remedy, func(t *testing.T) {
@@ -171,4 +170,9 @@ func TestSettingsCanEnableTraces(t *testing.T) {
 	options, err = parseOptions(keys{"OTEL_SDK_DISABLED": "true"}, settings)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(options.Tracing).To(BeFalse())
+}
+
+func TestASettingCanBeSavedAsUTF16(t *testing.T) {
+	options, err := parseOptions(nil, mountSettings(t, keys{"CANDOR_CLUSTER_NAME": "\xff\xfee\x00u\x00"}))
+	NewWithT(t).Expect(options, err).To(HaveField("Notify.ClusterName", "eu"))
 }

@@ -212,6 +212,5 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	if f.Owner() != "" {
 		annotations["owner"] = f.Owner()
 	}
-	addDeprecatedAnnotations(annotations, f)
 	return annotations
 }

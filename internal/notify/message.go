@@ -77,7 +77,7 @@ func (r *recipient) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.Eve
 		Resource: r.resourceOf(f),
 		Summary:  findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
 		Key:  hash(string(f.UID), r.policyID(), r.Sink.Name, string(record{state: current, entriesTime: EntriesTime(f)}.format())),
-		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
+		Time: f.Status.LastChangeTime.UTC(), Type: event,
 		Owner: f.Owner(), URL: r.Page.Finding(f.Namespace, f.Name),
 	}
 	// A Finding can reach the same severity more than once, and a sink would drop the second event as a duplicate if the keys were equal.

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // This file is the only code that reads this group's deprecated spec fields. Packages notify, report and others convert the remaining
@@ -32,10 +31,7 @@ func (p *SignalPolicy) TranslateDeprecated() []string {
 		found.add("onlyFixable", "spec.ignoreUnfixed")
 		spec.IgnoreUnfixed, spec.OnlyFixable = true, false
 	}
-	if spec.UnknownSeverity == "Low" || spec.UnknownSeverity == "High" {
-		spec.UnknownSeverity = UnknownSeverity(strings.ToUpper(string(spec.UnknownSeverity)))
-		found.add("unknownSeverity", "the value "+string(spec.UnknownSeverity))
-	}
+	spec.UnknownSeverity.translate(&found)
 	if spec.Enrichment != nil {
 		found.add("enrichment", "spec.explanations")
 		spec.Explanations, spec.Enrichment = spec.Enrichment.restrict(spec.Explanations), nil
@@ -64,6 +60,21 @@ func (p *SignalPolicy) TranslateDeprecated() []string {
 		r.StaleAfter = nil
 	}
 	return found
+}
+
+// TranslateDeprecated replaces the deprecated names in p's spec with the current ones, and returns a warning for each. The CRD refuses the
+// deprecated fields of a sink.
+func (p *ClusterSignalPolicy) TranslateDeprecated() []string {
+	var found deprecations
+	p.Spec.UnknownSeverity.translate(&found)
+	return found
+}
+
+func (s *UnknownSeverity) translate(found *deprecations) {
+	if *s == "Low" || *s == "High" {
+		*s = UnknownSeverity(strings.ToUpper(string(*s)))
+		found.add("unknownSeverity", "the value "+string(*s))
+	}
 }
 
 // restrict applies e's restrictions to current, which may be nil.
@@ -159,15 +170,6 @@ func (s *Suppression) TranslateDeprecated() []string {
 		s.Spec.Category, s.Spec.State = cmp.Or(s.Spec.Category, s.Spec.State), ""
 	}
 	return found
-}
-
-// deprecatedLabelState is the previous name of LabelState.
-const deprecatedLabelState = "candor.dev/outcome"
-
-// SetStateLabel sets LabelState and its deprecated alias.
-func (f *Finding) SetStateLabel(state string) {
-	metav1.SetMetaDataLabel(&f.ObjectMeta, LabelState, state)
-	metav1.SetMetaDataLabel(&f.ObjectMeta, deprecatedLabelState, state)
 }
 
 var deprecatedObservations = map[Outcome]Outcome{

@@ -28,8 +28,6 @@ const (
 	ObjectionNeedsCRDs Objection = "NeedsCRDs"
 	// ObjectionTooNew means that the version has not reached the minimum age.
 	ObjectionTooNew Objection = "TooNew"
-	// ObjectionNotScanned was stored by version 0.10.0 for a group with a version that Candor would not scan. Each group now needs a review.
-	ObjectionNotScanned Objection = "NotScanned"
 	// ObjectionRolledBack means that a workload has run the version, and has gone back to an earlier one.
 	ObjectionRolledBack Objection = "RolledBack"
 	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.

@@ -7,7 +7,11 @@
 // OutOfPolicy. Otherwise, reverting the policy would look like a recurrence.
 package verify
 
-import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
 
 // State is the part of a Finding's status that depends on earlier observations.
 type State struct {
@@ -88,5 +92,5 @@ func StateLabel(observed candorv1alpha1.Outcome) string {
 // SetObserved sets spec.observed and the state label, and clears the reason.
 func SetObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
 	f.Spec.Observed, f.Spec.ObservedReason, f.Spec.MissingReport = observed, "", candorv1alpha1.ReportReference{}
-	f.SetStateLabel(StateLabel(observed))
+	metav1.SetMetaDataLabel(&f.ObjectMeta, candorv1alpha1.LabelState, StateLabel(observed))
 }

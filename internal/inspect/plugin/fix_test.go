@@ -172,7 +172,7 @@ index.docker.io/shared:1 (end of life)      3           1         0           1 
 	text, _ := n.run(t, "images", "-A", "-o=json")
 	var result struct{ Items []triage.Image }
 	n.Expect(json.Unmarshal([]byte(text), &result)).To(Succeed())
-	n.Expect(result.Items[2].Removed.Total).To(Equal(3), "an ID counts once for each workload")
+	n.Expect(result.Items[2].Distinct.Removed.Total).To(Equal(1))
 }
 
 // record is like scan for a Finding with a history.

@@ -56,8 +56,8 @@ func TestDuringARolloutEachImageHasItsOwnVulnerabilities(t *testing.T) {
 	f := webFinding(scanned(-1, high("A"), unfixed("B")), withExploits("A"))
 	removed := Removed{Exploited: 1, High: 1, Total: 1}
 	NewWithT(t).Expect(ListImages(listDetailsAt(t, newFilledPlanner(RuleSet{}, resources...), time.Time{}, *f), noon)).To(ConsistOf(
-		And(HaveField("Name", HaveSuffix(":1.27")), HaveField("Rebuild", Rebuild{removed, 1})),
-		And(HaveField("Name", HaveSuffix(":2")), HaveField("Rebuild", Rebuild{removed, 0}), HaveField("ScanTime", scanTime), HaveField("Notes()", BeEmpty())),
+		And(HaveField("Name", HaveSuffix(":1.27")), HaveField("Distinct", Rebuild{removed, 1})),
+		And(HaveField("Name", HaveSuffix(":2")), HaveField("Distinct", Rebuild{removed, 0}), HaveField("ScanTime", scanTime), HaveField("Notes()", BeEmpty())),
 	))
 }
 
@@ -68,7 +68,7 @@ func TestAnImageIsAsUrgentAsItsWorstContainer(t *testing.T) {
 		detailsOf(t, "west", *webFinding(image, scanned(-1, unfixed("A")))),
 	)
 	NewWithT(t).Expect(ListImages(details, noon)).To(ConsistOf(And(
-		HaveField("Name", "nginx@sha256:a"), HaveField("Remaining", 2), HaveField("Notes()", mention("exploited without a fix", "overdue")))))
+		HaveField("Name", "nginx@sha256:a"), HaveField("Distinct.Remaining", 1), HaveField("Notes()", mention("exploited without a fix", "overdue")))))
 }
 
 func TestAVulnerabilityHasTheEarliestDeadlineAndTheLatestFix(t *testing.T) {
@@ -100,21 +100,4 @@ func TestARebuildHasTheSeverityOfItsImageAndAMitigationThatOfItsID(t *testing.T)
 		rows = append(rows, fmt.Sprintf("%s: %s +%d", a.Name(), a.Rank(), otherPackages))
 	}
 	NewWithT(t).Expect(rows).To(HaveExactElements("mitigate B: HIGH +0", "rebuild for A: CRITICAL +0"))
-}
-
-func TestASavedLinkSelectsTheVulnerabilitiesOfItsUpgrade(t *testing.T) {
-	detail := func(id, ecosystem, name, fixed string, isExploited bool) *Detail {
-		e := findings.Entry{ID: id, Ecosystem: findings.EcosystemOf("pkg:" + ecosystem + "/"), Package: name, Installed: "1.0.0", Fixed: fixed}
-		return &Detail{ID: id, Record: &Record{IsExploited: isExploited}, Entries: []findings.Entry{e}}
-	}
-	details := []*Detail{
-		detail("A", "deb", "xz", "1.1.0", false),
-		detail("B", "deb", "xz", "", true),
-		detail("C", "deb", "xz", "", false),
-		detail("A", "npm", "xz", "1.1.0", false),
-		detail("A", "deb", "tar", "2.0.0", false),
-	}
-	g := NewWithT(t)
-	g.Expect(SelectUpgraded(details, "deb xz 1.0.0 to 1.1.0")).To(ConsistOf(details[0]))
-	g.Expect(SelectUpgraded(details, "deb xz 1.0.0 to no fix")).To(ConsistOf(details[1]))
 }

@@ -22,10 +22,8 @@ type Image struct {
 	// Workloads holds NAMESPACE/KIND/NAME, and Findings holds NAMESPACE/NAME. Both are sorted.
 	Workloads []string `json:"workloads"`
 	Findings  []string `json:"findings"`
-	// Rebuild counts an ID once for each workload, and Distinct counts it once.
-	Rebuild
-	Distinct Rebuild  `json:"distinct"`
-	Owners   []string `json:"owners,omitempty"`
+	Distinct  Rebuild  `json:"distinct"`
+	Owners    []string `json:"owners,omitempty"`
 	// ScanTime is the time of the latest report that was read.
 	ScanTime time.Time `json:"scanTime,omitzero"`
 	// IsLastKnown is true if all Findings of the image are stale.
@@ -147,35 +145,22 @@ func splitByImage(details []*Detail) []imageUse {
 
 func summarizeImage(uses []imageUse, now time.Time) *Image {
 	image := &Image{Name: uses[0].image.Name, Digest: uses[0].image.Digest, IsLastKnown: true}
-	type counted struct {
-		urgency.Entry
-		// lastWorkload is the number of the last workload that has the ID. The numbers start at 1, so zero means that the ID is new.
-		lastWorkload int
-	}
-
-	// Rebuild counts an ID once for each workload, even if several of its containers run the image. The uses of a workload are adjacent.
-	byID, workloads := make(map[string]counted, len(uses[0].details)), 0
-	for i, use := range uses {
+	byID := make(map[string]urgency.Entry, len(uses[0].details))
+	for _, use := range uses {
 		image.addContainer(use)
-		if i == 0 || !use.details[0].isInSameWorkload(uses[i-1].details[0].Record) {
-			workloads++
-		}
 		for _, d := range use.details {
-			state, known := d.urgencyAt(now), byID[d.ID]
+			state := d.urgencyAt(now)
 			// A Record is fixable if any of its packages has a fix, but a rebuild removes the ID only if all have one.
 			state.IsFixable = !d.lacksAnyFix()
-			if known.lastWorkload != workloads {
-				image.add(state)
+			if known, isKnown := byID[d.ID]; isKnown {
+				state = combineStates(state, known)
 			}
-			if known.lastWorkload > 0 {
-				state = combineStates(state, known.Entry)
-			}
-			byID[d.ID] = counted{state, workloads}
+			byID[d.ID] = state
 		}
 	}
 	for _, v := range byID {
-		image.Distinct.add(v.Entry)
-		image.urgency.Add(v.Entry)
+		image.Distinct.add(v)
+		image.urgency.Add(v)
 	}
 	return image
 }

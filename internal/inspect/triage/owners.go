@@ -8,7 +8,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -144,16 +143,4 @@ func (b Basis) OfOwner(owner string) Basis {
 		b.Stale = slices.DeleteFunc(slices.Clone(b.Stale), func(f *candorv1alpha1.Finding) bool { return !OwnerOf(f).MayBe(owner) })
 	}
 	return b
-}
-
-// MedianFixTime returns the median Record.TimeToFix of the unsuppressed IDs of any severity that were fixed in a Window. The boolean is
-// false if there are none.
-func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
-	timer, shared := newFixTimer(0), findOverlaps(records)
-	for _, r := range records {
-		if r.IsFixed() {
-			timer.add(r, w, shared)
-		}
-	}
-	return timer.result().Median, timer.Fixed > 0
 }

@@ -111,7 +111,7 @@ func TestListImages_CountsAnIDAsRemainingIfOneFindingHasNoFix(t *testing.T) {
 			list[i].Spec.History.Open[0].NoFix = i == unfixed
 		}
 		NewWithT(t).Expect(ListImages(detailsOf(t, "", list...), noon)).To(HaveExactElements(
-			And(HaveField("Removed.Total", 1), HaveField("Distinct", Rebuild{Remaining: 1}))))
+			HaveField("Distinct", Rebuild{Remaining: 1})))
 	}
 }
 

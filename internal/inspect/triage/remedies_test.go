@@ -55,12 +55,6 @@ func TestAProblemOmitsTheUpdateOfThePreviousImage(t *testing.T) {
 	NewWithT(t).Expect(problems[0].Update).To(BeNil())
 }
 
-func TestAnUpdateWithoutAProposalGivesTheResultAndTheAdvice(t *testing.T) {
-	u := newUpdate(t, "team-a", "web",
-		"state: NoCandidates, conditions: [{type: Ready, status: 'True', reason: NoCandidates, message: No tags.}], advice: {action: Rebuild, message: Rebuild it.}")
-	NewWithT(t).Expect(describeUpdate(u).Message).To(Equal("No tags. Rebuild it."))
-}
-
 func TestRowsWithDifferentEffectsStayApartAndFollowTheOpenIDs(t *testing.T) {
 	updates := []candorv1alpha1.ImageUpdate{
 		newUpdate(t, "a", "web", "proposal: {tag: v2}"),

@@ -259,6 +259,18 @@ type fixTimer struct {
 	durations map[time.Duration]int
 }
 
+// MedianFixTime returns the median Record.TimeToFix of the unsuppressed IDs of any severity that were fixed in a Window. The boolean is
+// false if there are none.
+func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
+	timer, shared := newFixTimer(0), findOverlaps(records)
+	for _, r := range records {
+		if r.IsFixed() {
+			timer.add(r, w, shared)
+		}
+	}
+	return timer.result().Median, timer.Fixed > 0
+}
+
 func newFixTimer(rank findings.Rank) *fixTimer {
 	return &fixTimer{FixTime{Rank: rank}, map[time.Duration]int{}}
 }

@@ -7,11 +7,8 @@ import (
 	"fmt"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
@@ -19,16 +16,10 @@ import (
 // list of updates, see UpdateRow.
 type Update struct {
 	// Name is the name of the ImageUpdate.
-	Name  string                          `json:"name"`
-	State candorv1alpha1.ImageUpdateState `json:"state,omitempty"`
-	// Message describes the proposal, or the reason why there is none.
-	Message     string                    `json:"message,omitempty"`
-	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
-	PullRequest string                    `json:"pullRequest,omitempty"`
-	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
-	// PullRequestMessage is the message of the PullRequest condition, unless a pull request is ready to merge, there is neither an offer
-	// nor an open pull request, or a rule of package judgment forbids the merge.
-	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
+	Name     string                          `json:"name"`
+	State    candorv1alpha1.ImageUpdateState `json:"state,omitempty"`
+	Proposal *candorv1alpha1.Candidate       `json:"proposal,omitempty"`
+	Origin   *candorv1alpha1.Origin          `json:"origin,omitempty"`
 	// TradeOff is set instead of Proposal if a user has to decide.
 	TradeOff *candorv1alpha1.Candidate `json:"tradeOff,omitempty"`
 	NextStep nextstep.Step             `json:"nextStep"`
@@ -45,40 +36,13 @@ func NewUpdate(indexed *nextstep.Update) *Update {
 	u, step := indexed.Resource, indexed.Step
 	update := &Update{
 		Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
-		Message: describeSearch(u, step), NextStep: step, PullRequest: step.PullRequest,
+		NextStep: step,
 	}
 
 	if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
 		update.Declined = "Candor does not propose " + strings.Join(pr.DeclinedTags, ", ") + " again, because a user closed or reverted the pull request."
-		update.Message += " " + update.Declined
-	}
-
-	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-	concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-	// This rule is one of package judgment, not a Suppression. If it forbids the merge, Message already has the advice.
-	isForbidden := judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Forbid
-	if condition != nil && concernsGit && step.State != nextstep.Ready && !isForbidden {
-		update.PullRequestMessage = condition.Message
 	}
 	return update
-}
-
-// describeSearch returns the start of Update.Message.
-func describeSearch(u *candorv1alpha1.ImageUpdate, step nextstep.Step) string {
-	// If another tool's pull request is the fix, the message describes that pull request's version as the offer.
-	linked := imageupdate.WithLinkedOffer(u)
-	ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
-
-	switch {
-	case linked.Status.Offer() != nil:
-		return imageupdate.DescribeWithAdvice(linked)
-	case ready == nil:
-		return ""
-	case step.IsAdvice():
-		return ready.Message + " " + step.Message
-	default:
-		return ready.Message
-	}
 }
 
 // AddUpdates sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it was declined.

@@ -97,22 +97,6 @@ func TestFixFirstListsAPullRequestForTwoImagesOnce(t *testing.T) {
 	g.Expect(b.render("")).To(ContainSubstring("Runs in 2 containers"))
 }
 
-func TestASavedLinkToAnUpgradeListsItsVulnerabilities(t *testing.T) {
-	g, b := NewWithT(t), &backlog{t: t}
-	b.add("blog", "1.0.0", "", "yaml", "crypto")
-	b.add("proxy", "1.0.0", pullRequest, "yaml")
-	b.add("shop", "1.0.1", "", "yaml")
-	unfixed := b.add("search", "1.0.0", "", "zip")
-	unfixed.Top[0].FixedVersion, unfixed.Exploited = "", []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-zip"}}
-	for action, want := range map[string]string{
-		"golang+yaml+1.0.0+to+1.0.9": "1 vulnerability in 2 containers",
-		"golang+zip+1.0.0+to+no+fix": "CVE-zip",
-		"golang+yaml+1.0.0+to+1.0.5": "can still be open",
-	} {
-		g.Expect(b.render("vulnerabilities?action="+action)).To(And(ContainSubstring(want), Not(ContainSubstring("CVE-crypto"))), action)
-	}
-}
-
 func TestAnUpdateHidesNoExploitThatItLeaves(t *testing.T) {
 	g, b := NewWithT(t), &backlog{t: t}
 	b.add("blog", "1.0.0", strings.ReplaceAll(pullRequest, "pull/7", "pull/8"), "stdlib")

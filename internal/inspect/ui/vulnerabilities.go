@@ -58,7 +58,7 @@ func (v *view) selectAction() []*triage.Detail {
 			return a.Details
 		}
 	}
-	return triage.SelectUpgraded(v.listOpen(), v.Action())
+	return nil
 }
 
 // newFindingRow describes the details of one Finding.

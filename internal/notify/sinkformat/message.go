@@ -141,8 +141,6 @@ type Event struct {
 	Time time.Time `json:"time"`
 
 	Type candorv1alpha1.EventType `json:"-"`
-	// Counts is the number of entries by severity, such as "2 critical, 3 high".
-	Counts string `json:"-"`
 	// Entries lists the changed IDs, and OmittedEntries counts the rest.
 	Entries        []EntryChange `json:"-"`
 	OmittedEntries int           `json:"-"`

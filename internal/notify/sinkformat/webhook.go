@@ -20,11 +20,10 @@ type webhookHeader struct {
 	Key       string    `json:"key"`
 	Time      time.Time `json:"time"`
 	URL       string    `json:"url,omitempty"`
-	deprecatedKeys
 }
 
 func (m Message) webhookBody() any {
-	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.Page.Overview(m.Namespace), m.deprecatedKeys()}
+	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.Page.Overview(m.Namespace)}
 	switch {
 	case m.Kind == KindSummary:
 		return struct {
@@ -56,17 +55,27 @@ func (m Message) webhookBody() any {
 	default:
 		return struct {
 			webhookHeader
-			Events []eventWithDeprecatedKeys `json:"events"`
+			Events []Event `json:"events"`
 			MessageEntries
-		}{header, m.eventsWithDeprecatedKeys(), GroupEntries(m.Events)}
+		}{header, m.findingEvents(), GroupEntries(m.Events)}
 	}
+}
+
+func (m Message) findingEvents() []Event {
+	var events []Event
+	for _, e := range m.Events {
+		if !e.IsAboutEntries() {
+			events = append(events, e)
+		}
+	}
+	return events
 }
 
 func (m Message) singleEventBody() any {
 	return struct {
-		eventWithDeprecatedKeys
+		Event
 		MessageEntries
-	}{m.eventsWithDeprecatedKeys()[0], GroupEntries(m.Events)}
+	}{m.findingEvents()[0], GroupEntries(m.Events)}
 }
 
 // cloudEvent is a CloudEvents 1.0 event in the structured JSON format.

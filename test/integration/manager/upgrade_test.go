@@ -90,7 +90,7 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 		SettleExplanations(ctx)
 		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated"}))
 		SettleExplanations(ctx)
-		Expect(shop.Notifications(sinkserver.Webhook)()).To(ConsistOf(HaveField("Body", And(ContainSubstring(`"name":"waiting"`), ContainSubstring(`"brief":"1 critical"`)))))
+		Expect(shop.Notifications(sinkserver.Webhook)()).To(ConsistOf(HaveField("Body", ContainSubstring(`"name":"waiting"`))))
 		Expect(llm.Stats().Calls).To(BeZero())
 
 		outcomes := map[string]string{}
@@ -123,7 +123,8 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 		shop.Delete(ctx, ParseManifest(`{apiVersion: aquasecurity.github.io/v1alpha1, kind: VulnerabilityReport, metadata: {name: announced, namespace: `+shop.Name+`}}`))
 		shop.Fix(ctx, "announced", []any{})
 		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
-		Expect(shop.Findings(ctx)).To(HaveLen(8))
+		Expect(shop.Findings(ctx)).To(And(HaveLen(8), ContainElement(And(
+			HaveField("Spec.Source.Name", "announced"), HaveField("Labels", Not(HaveKey("candor.dev/outcome")))))))
 	}, releases)
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {

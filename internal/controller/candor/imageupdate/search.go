@@ -5,7 +5,6 @@ package imageupdate
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -159,9 +158,6 @@ func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 	fields := []string{u.Spec.Image.Tag, string(settings.Scope), settings.RegistrySecret, u.Annotations[candorv1alpha1.AnnotationRetry]}
 	if settings.IsCluster() {
 		fields = append(fields, settings.Namespace)
-	}
-	if slices.ContainsFunc(u.Status.Candidates, imageupdate.IsAdviceOnly) { // after a downgrade, 0.8.0 must search again, or would propose it
-		fields = append(fields, "builds")
 	}
 	if coupling := u.Status.Coupling; coupling != nil {
 		fields = append(fields, coupling.CRDs)

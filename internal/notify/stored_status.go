@@ -8,7 +8,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 )
 
 // MigrateFindingStatus converts a status that an earlier version stored, and leaves any other as it is. It changes f only in memory.
@@ -53,12 +52,5 @@ func migrateSinkStatus(p *candorv1alpha1.SignalPolicy, status *candorv1alpha1.Si
 	// An exhaustion that began before the upgrade counts as announced.
 	if c := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted); c != nil && c.Status == metav1.ConditionTrue {
 		status.BudgetExhaustedTime = c.LastTransitionTime
-	}
-}
-
-// addDeprecatedAnnotations adds the annotations that existing Alertmanager templates read.
-func addDeprecatedAnnotations(annotations map[string]string, f *candorv1alpha1.Finding) {
-	if counts := findings.Brief(f.Spec.Evidence); counts != "" {
-		annotations["brief"] = counts
 	}
 }
