@@ -98,6 +98,33 @@ func TestTheSystemOfAnEarlierFindingIsRecordedWithItsNextChange(t *testing.T) {
 	g.Expect(c.finding.Spec.Tracking.System).To(Equal(candorv1alpha1.ScannedSystem{Family: "debian", Major: "12", Unfixed: true}))
 }
 
+func TestAnUnconfirmedRemovalIsNoFixInTheFirstChangeOfAnEarlierFinding(t *testing.T) {
+	old, next := onSystem("debian 12", "old", "CVE-1"), onSystem("debian 13", "new")
+	for kind, rollOut := range map[string]func(*fakeCluster){
+		"Deployment": func(c *fakeCluster) {
+			c.deploy(2)
+			c.scaleToZero(1)
+			c.report(2, next)
+		},
+		"StatefulSet": func(c *fakeCluster) {
+			c.runTag(0, "new", "new")
+			c.report(0, next)
+		},
+	} {
+		t.Run(kind, func(t *testing.T) {
+			c := newWorkload(t, kind)
+			if kind == reader.DeploymentKind {
+				c.deploy(1)
+			}
+			c.report(1, old)
+			c.finding.Spec.Tracking.System = candorv1alpha1.ScannedSystem{}
+			rollOut(c)
+
+			NewWithT(t).Expect(c.item("CVE-1").Outcome).To(Equal(isStale))
+		})
+	}
+}
+
 func TestACronJobForAnInjectedImageFollowsTheSidecars(t *testing.T) {
 	g, c := NewWithT(t), newWorkload(t, "CronJob")
 	scan := func(report findings.Report) {

@@ -36,10 +36,11 @@ func (s *step) trackSystem(next *candorv1alpha1.Finding, v verdict) {
 	}
 
 	tracking := &next.Spec.Tracking
+	isRollingOut := s.IsMoving || len(s.Unreported()) > 0 || len(s.Reports()) > 1
 	switch {
 	case system == tracking.System:
-	case tracking.System.Family == "" && IsUnchanged(s.current, next):
-		// The first value is not worth a write of its own, which every Finding from an earlier version would need.
+	case tracking.System.Family == "" && !isRollingOut && IsUnchanged(s.current, next):
+		// Until a rollout begins, the first value is not worth a write of its own, which every Finding from an earlier version would need.
 	case tracking.System.Family != "" && v.closeAs == nil:
 		// The IDs from the recorded system stay open.
 	default:
