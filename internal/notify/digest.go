@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -56,10 +57,11 @@ func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.T
 	return d
 }
 
-// countEntries counts the IDs that are new or fixed after since, and those that are overdue now. An ID counts once for each Finding
-// that has it. The boolean is false if a Finding could not be read.
+// countEntries counts the IDs that are new or fixed after since, and those that are overdue now. The boolean is false if a Finding
+// could not be read.
 func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time) (sinkformat.EntryCounts, bool) {
 	var counts sinkformat.EntryCounts
+	counter := occurrenceCounter{shared: r.findSharedContainers(list), counted: sets.New[occurrence]()}
 	for _, f := range list {
 		isOverdue := meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
 		hasCounts := isOverdue || EntriesTime(f).After(since)
@@ -81,19 +83,43 @@ func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time
 			// An item stores only its latest change, so a later one, such as an escalation, hides that the item is new.
 			hasOpenedAndChanged := item.Change != "" && item.FirstSeenTime.After(since)
 			if hasOpened || hasOpenedAndChanged {
-				counts.New++
+				counter.add(&counts.New, f, item.ID)
 			}
 			if item.IsFixed() && item.ClosedTime.After(since) {
-				counts.Fixed++
+				counter.add(&counts.Fixed, f, item.ID)
 			}
 			due := deadline.PeriodForItem(policies, f, item).Due
 			isOpen, isPastDue := item.Outcome == "", !due.IsZero() && !r.now.Before(due)
 			if isOverdue && isOpen && isPastDue {
-				counts.Overdue++
+				counter.add(&counts.Overdue, f, item.ID)
 			}
 		}
 	}
 	return counts, true
+}
+
+// occurrenceCounter counts an ID once in a container, even if two scanners report it.
+type occurrenceCounter struct {
+	// shared holds the containers that two scanners report on, and counted the occurrences in them.
+	shared  sets.Set[findings.Identity]
+	counted sets.Set[occurrence]
+}
+
+type occurrence struct {
+	count     *int
+	container findings.Identity
+	key       string
+}
+
+func (c occurrenceCounter) add(count *int, f *candorv1alpha1.Finding, id string) {
+	if container := sinkformat.PlaceOf(f); isVulnerability(f) && c.shared.Has(container) {
+		o := occurrence{count, container, history.Key(id)}
+		if c.counted.Has(o) {
+			return
+		}
+		c.counted.Insert(o)
+	}
+	*count++
 }
 
 func isSuppressed(f *candorv1alpha1.Finding) bool {

@@ -192,10 +192,10 @@ func isStaleCheck(f *candorv1alpha1.Finding) bool {
 }
 
 // findSharedContainers returns the containers for which the sink selects the vulnerabilities of more than one scanner.
-func (c chatPlanner) findSharedContainers(list []*candorv1alpha1.Finding) sets.Set[findings.Identity] {
+func (r *recipient) findSharedContainers(list []*candorv1alpha1.Finding) sets.Set[findings.Identity] {
 	seen, shared := sets.New[findings.Identity](), sets.New[findings.Identity]()
 	for _, f := range list {
-		if !isVulnerability(f) || !c.selects(f) {
+		if !isVulnerability(f) || !r.selects(f) {
 			continue
 		}
 		container := sinkformat.PlaceOf(f)

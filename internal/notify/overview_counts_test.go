@@ -59,3 +59,15 @@ func TestASummaryCountsAnOccurrenceOnceIfTwoScannersReportIt(t *testing.T) {
 	s.deliver()
 	s.Expect(s.lastText()).To(And(ContainSubstring("with 4 occurrences in 2 containers"), ContainSubstring("shop/web:1.0 in 1 container")))
 }
+
+func TestAProgramsDigestCountsAnOccurrenceOnceIfTwoScannersReportIt(t *testing.T) {
+	s := newScanner(t, sinkserver.Webhook, func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy", "rhacs"} })
+	s.scan("web", "CVE-1 CRITICAL", "CVE-2 HIGH")
+	s.scan("api", "CVE-2 HIGH")
+	s.finding("other-scan").Spec.Source.Provider = "rhacs"
+	other := s.scan("other-scan", "CVE-1 CRITICAL", "CVE-3 HIGH")
+	other.Spec.Source.Name, other.Spec.Source.Container = "web", "web"
+
+	counts, _ := s.target.recipientAt(s.now).countEntries(s.findings, s.now.Add(-day))
+	s.Expect(counts.New).To(Equal(4))
+}

@@ -42,7 +42,8 @@ type Digest struct {
 	LLMUsage *candorv1alpha1.BudgetStatus `json:"llmUsage,omitempty"`
 }
 
-// EntryCounts counts unsuppressed IDs, such as CVEs. An ID counts once for each Finding.
+// EntryCounts counts unsuppressed IDs, such as CVEs. An ID counts once for each Finding, but once for a container
+// that two scanners report on.
 type EntryCounts struct {
 	// New and Fixed cover the time since the previous digest. New includes IDs that have returned.
 	New   int `json:"new"`
