@@ -202,6 +202,11 @@ func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.windowDelay(pending)) {
 		return
 	}
+	// A Finding without a report waits for no scan, so many of them can reopen in one pass, each with its own exploits and deadlines.
+	unscanned := slices.DeleteFunc(slices.Clone(pending), func(e pendingEvent) bool { return !e.source.Spec.Tracking.Unscanned })
+	if p.waits(c.stormDelay(unscanned, list)) {
+		return
+	}
 	var byID, byFinding []pendingEvent
 	for _, e := range pending {
 		if isSentByID(e.source) {
@@ -210,7 +215,7 @@ func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 			byFinding = append(byFinding, e)
 		}
 	}
-	// Only these events wait for a storm to end. An ID gets one line, however many Findings follow.
+	// Of the other events, only these wait for a storm to end. An ID gets one line, however many Findings follow.
 	if p.waits(c.stormDelay(byFinding, list)) {
 		byFinding = nil
 	}

@@ -105,7 +105,7 @@
 //   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches
 //     the cache late, and would be lost with the policy.
 //   - Events about Findings wait for the end of a storm, because an update of the scanner's database takes longer than the notification
-//     window. Chat's lines about IDs wait only for that window.
+//     window. Chat's lines about IDs wait only for that window, unless the storm is one of Findings without a report.
 //   - A Finding without a stored state is treated as reported by the initial summary, so the first scan needs no additional writes. If the
 //     Finding has changed since, its state is compared with status.previousState.
 //   - The finding controller stores the state that a sink last received together with each change. A sink in backoff therefore reads no

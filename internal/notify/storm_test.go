@@ -52,6 +52,22 @@ func TestMessageWaitsForTheEndOfAStorm(t *testing.T) {
 	}
 }
 
+func TestChatWaitsForTheEndOfAStormOfFindingsThatReopenWithoutAReport(t *testing.T) {
+	for isUnscanned, wantMessages := range map[bool]int{true: 0, false: 1} {
+		s := newScanner(t, sinkserver.Slack)
+		for i := range 60 { // The manager reaches one Finding in a second.
+			name, entry := fmt.Sprint("web-", i), fmt.Sprintf("CVE-%d HIGH", i)
+			s.summarize(name, entry)
+			s.now = s.now.Add(time.Second)
+			s.scan(name, entry+" exploited").Spec.Tracking.Unscanned = isUnscanned
+		}
+
+		s.Expect(s.target.Plan(s.findings, s.now).Messages).To(HaveLen(wantMessages))
+		s.Expect(s.deliver()).To(HaveLen(60))
+		s.Expect(s.bodies).To(HaveLen(1))
+	}
+}
+
 func TestStormIsNotSplitByAFindingWhoseStatusIsBehind(t *testing.T) {
 	g, w := NewWithT(t), rescan(100, knownEntries(), append(knownEntries(), zlibCVE))
 	fingerprint := w.findings[99].Status.Fingerprint
