@@ -297,7 +297,11 @@ func (b Basis) DescribeStale() string {
 		including = fmt.Sprintf(" (%d of them exploited)", len(exploited))
 	}
 	nextStep := "Check that the scanner is running."
-	if b.hasReportsForAllStale() {
+	switch {
+	case !b.hasReportsForAllStale(): // the scanner may have stopped
+	case b.hasUnsupportedStale():
+		nextStep = "The scanner does not support the operating system of an image. For details, run: kubectl candor coverage"
+	default:
 		nextStep = "The containers have current reports. For the reason, run: kubectl candor why FINDING"
 	}
 	return fmt.Sprintf("The scanner no longer confirms the vulnerabilities of %s%s. Candor shows them as last known. %s",
@@ -320,6 +324,15 @@ func (b Basis) hasReportsForAllStale() bool {
 		id := findings.IdentityOf(f)
 		id.Provider = coverage.Provider
 		return !scanned.Has(id) || unscanned.Has(id)
+	})
+}
+
+// hasUnsupportedStale reports whether the container of a stale Finding runs a system that the scanner does not support.
+func (b Basis) hasUnsupportedStale() bool {
+	unsupported := b.filter(func(c *ContainerCoverage) bool { return c.Cause == coverage.UnsupportedOS })
+	return slices.ContainsFunc(b.Stale, func(f *candorv1alpha1.Finding) bool {
+		id := findings.IdentityOf(f)
+		return slices.ContainsFunc(unsupported, func(c ContainerCoverage) bool { return c.Identity(id.Provider) == id })
 	})
 }
 

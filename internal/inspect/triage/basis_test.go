@@ -122,6 +122,9 @@ func TestTheWarningAboutStaleFindingsCountsUnsuppressedVulnerabilities(t *testin
 	})
 	g.Expect(basis.Warnings()).To(ConsistOf(match.Substrings("1 stale Finding.", "have current reports")))
 
+	basis.Containers[0].Cause = coverage.UnsupportedOS
+	g.Expect(basis.Warnings()).To(ConsistOf(And(ContainSubstring("does not support"), Not(ContainSubstring("current reports")))))
+
 	withExploits("A")(basis.Stale[0])
 	basis.Containers = append(basis.Containers, containerIn("team-a", coverage.NeverScanned)) // in another cluster
 	g.Expect(basis.Warnings()).To(ConsistOf(match.Substrings("1 of them exploited", "scanner is running")))
