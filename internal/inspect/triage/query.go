@@ -52,15 +52,22 @@ func ParseQuery(text string) Query {
 		// The ID of a failed check can be any text, even with spaces, so the whole text is also tried as one ID.
 		asRule := term{ids: []string{findings.NormalizeID(typed), findings.NormalizeID(plain)}}
 		q.terms = append(q.terms, asRule)
-		if t := parseTerm(plain); len(t.ids)+len(t.words) > 0 { // an empty term would match everything
+
+		t := parseTerm(plain)
+		if len(t.ids)+len(t.words) > 0 { // an empty term would match everything
 			q.terms = append(q.terms, t)
+		}
+
+		// A word such as Log4Shell(CVE-2021-44228) can be a name or pasted text, so both the word and its ID are searched.
+		if ids := slices.DeleteFunc(findEmbeddedIDs(plain), t.hasID); len(ids) > 0 {
+			q.terms = append(q.terms, term{ids: ids})
 		}
 	}
 	return q
 }
 
 // WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it. The cve command
-// uses it, so "CVE-2024-3094 xz" finds either there, but requires both in a search box.
+// and the search page use it, so "CVE-2024-3094 xz" finds either there, but requires both in the filter of a list.
 func (q Query) WithIDsAsAlternatives() Query {
 	var terms []term
 	for _, t := range q.terms {
@@ -76,6 +83,42 @@ func (q Query) WithIDsAsAlternatives() Query {
 	return Query{terms}
 }
 
+// Narrow returns those results of WithIDsAsAlternatives that match every word. If that leaves nothing, or nothing of a searched
+// ID, the words describe the IDs instead of selecting among their matches, and Narrow returns all results.
+func (q Query) Narrow(found []Occurrence) []Occurrence {
+	if !q.HasWordsNextToIDs() {
+		return found
+	}
+
+	narrowed := slices.DeleteFunc(slices.Clone(found), func(o Occurrence) bool { return !q.MatchesOccurrence(o) })
+	isLost := func(id string) bool {
+		hasID := func(o Occurrence) bool { return (&term{ids: []string{id}}).hasID(o.ID) }
+		return slices.ContainsFunc(found, hasID) && !slices.ContainsFunc(narrowed, hasID)
+	}
+	if len(narrowed) == 0 || slices.ContainsFunc(q.IDs(), isLost) {
+		return found
+	}
+	return narrowed
+}
+
+// HasWordsNextToIDs reports whether a term has both IDs and other words.
+func (q Query) HasWordsNextToIDs() bool {
+	return slices.ContainsFunc(q.terms, func(t term) bool { return len(t.ids) > 0 && len(t.words) > 0 })
+}
+
+// IDs returns the searched IDs of advisories, normalized and sorted.
+func (q Query) IDs() []string {
+	var ids []string
+	for _, t := range q.terms {
+		for _, id := range t.ids {
+			if findings.AdvisoryURL(id) != "" {
+				ids = AddName(ids, id)
+			}
+		}
+	}
+	return ids
+}
+
 // NewIDQuery returns a Query for one whole ID.
 func NewIDQuery(id string) Query { return Query{[]term{{ids: []string{findings.NormalizeID(id)}}}} }
 
@@ -88,6 +131,11 @@ func parseTerm(text string) term {
 		} else if field != "" {
 			t.words = append(t.words, word{listSpellings(field), parsePackage(field)})
 		}
+	}
+
+	// In "CVE-A or CVE-B", the word "or" would match every name that contains it, such as log4j-core.
+	if len(t.ids) > 0 {
+		t.words = slices.DeleteFunc(t.words, func(w word) bool { return filler.MatchString(w.spellings[0]) })
 	}
 	return t
 }

@@ -48,3 +48,27 @@ func TestOnlyItsWholePolicyOrRuleFindsAFailedCheck(t *testing.T) {
 		NewWithT(t).Expect(ParseQuery(text).filter([]findings.Entry{{ID: "baseline/host-path"}})).To(HaveLen(count), text)
 	}
 }
+
+func TestAnIDIsFoundInAnyText(t *testing.T) {
+	for text, want := range map[string]bool{
+		"XZ(" + xz + ")": true, "**" + xz + "**": true, "_" + xz + "_": true, "backdoor/" + xz: true, xz + "-related": true, xz + "—backdoor": true,
+		"漏洞" + xz + "影响": true, "[" + xz + "](link)": true, "CVE-2020-0001-" + xz: true, xz + " or the other": true,
+		"(XZ:" + xz + "0)": false, xz + "O": false, xz + "-1": false, "CVE-2020-0001 or CVE-2020-0002": false,
+	} {
+		g, entry := NewWithT(t), findings.Entry{ID: xz, Package: "compressor"}
+		g.Expect(ParseQuery(text).WithIDsAsAlternatives().Matches(&entry)).To(Equal(want), text)
+		if want {
+			g.Expect(FindMistypedCVE(text, []string{xz})).To(BeEmpty(), text)
+		}
+	}
+}
+
+func TestWordsNarrowASearchOnlyIfItKeepsEveryID(t *testing.T) {
+	const other = "CVE-2020-0001"
+	found := []Occurrence{{Namespace: "shop", ID: xz}, {Namespace: "blog", ID: xz}, {Namespace: "blog", ID: other}}
+	for text, want := range map[string]int{
+		xz + " shop": 1, xz + " backdoor": 3, xz + " " + other + " blog": 2, xz + " " + other + " shop": 3, xz + " CVE-2020-0002 shop": 1,
+	} {
+		NewWithT(t).Expect(ParseQuery(text).Narrow(found)).To(HaveLen(want), text)
+	}
+}

@@ -31,6 +31,11 @@ var (
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
 	// possibleID matches the lowercase parts of a URL or a list that can be IDs. Some IDs have a colon, but no CVE ID does.
 	possibleID = regexp.MustCompile(`cve-[\pL\pN-]+|[\pL\pN:-]+`)
+	// embeddedID matches a CVE ID or a GHSA ID in any text, and continuesID matches the text after it if the ID does not end there.
+	embeddedID  = regexp.MustCompile(`(?i)cve-\d{4}-\d{4,}|ghsa(-[a-z\d]{4}){3}`)
+	continuesID = regexp.MustCompile(`(?i)^(-?\d|[a-z])`)
+	// filler matches the lowercase words and the punctuation that connect IDs in a sentence.
+	filler = regexp.MustCompile(`^(a|an|and|and/or|are|as|by|for|from|has|in|is|it|of|on|or|the|to|via|vs|was|with|[^\pL\pN]+)$`)
 	// packageFile matches the name and the version in a file name such as lib/log4j-core-2.14.1.jar.
 	packageFile = regexp.MustCompile(`^(?:[^:@]*/)?([^/:@]+)-(\d+(?:\.\d+)+|\d{4,})[^/:@]*$`)
 
@@ -51,7 +56,7 @@ func ParseKind(word string) string {
 // FindMistypedCVE returns a malformed CVE ID in the text of a search, or an empty string. Such an ID matches nothing, which would read as
 // an all-clear. It is accepted if it is part of an ID that the search has found, because a user can type only the start of an ID. A name
 // such as cve-bin-tool is accepted if the search has found anything. A year alone, as in CVE-2024, and other separators are always
-// accepted. Only `kubectl candor cve` calls it, after the search, and fails with the malformed ID.
+// accepted. So is a whole ID with text after it, as in CVE-2024-3094-related. Call it after the search.
 func FindMistypedCVE(text string, foundIDs []string) string {
 	text = dashes.ReplaceAllString(spacedCVE.ReplaceAllString(text, "CVE-$1-$2"), "-")
 	for field := range strings.FieldsSeq(strings.ReplaceAll(strings.ToLower(text), ",", " ")) {
@@ -64,7 +69,7 @@ func FindMistypedCVE(text string, foundIDs []string) string {
 		for _, id := range ids {
 			isUnmatchedName := strings.HasPrefix(id, "CVE-") && len(foundIDs) == 0
 			isMeantAsCVE := meantAsCVE.MatchString(id) || isUnmatchedName
-			if !isMeantAsCVE || wellFormedCVE.MatchString(id) {
+			if !isMeantAsCVE || wellFormedCVE.MatchString(id) || len(findEmbeddedIDs(id)) > 0 {
 				continue
 			}
 			if !slices.ContainsFunc(foundIDs, func(found string) bool { return containsFold(found, id) }) {
@@ -73,6 +78,17 @@ func FindMistypedCVE(text string, foundIDs []string) string {
 		}
 	}
 	return ""
+}
+
+// findEmbeddedIDs returns the normalized CVE IDs and GHSA IDs in a text, even if no space separates them from their neighbors.
+func findEmbeddedIDs(text string) []string {
+	var ids []string
+	for _, bounds := range embeddedID.FindAllStringIndex(text, -1) {
+		if !continuesID.MatchString(text[bounds[1]:]) {
+			ids = append(ids, findings.NormalizeID(text[bounds[0]:bounds[1]]))
+		}
+	}
+	return ids
 }
 
 // listSpellings returns term, which must be lowercase, and the forms in which reports name the same image or workload.
