@@ -319,3 +319,22 @@ func (s *run) describeGaps(unreadable []string) []string {
 	}
 	return warnings
 }
+
+// IsOnlyInOtherReports reports whether Run finds an ID in a container only because other containers' reports about the same image list
+// it. Findings never use those reports. The container's Provider is ignored.
+func (s *Search) IsOnlyInOtherReports(container findings.Identity, id string) bool {
+	hasID := func(e findings.Entry) bool { return e.ID == id }
+
+	isFound := false
+	for i := range s.index.reported {
+		t := &s.index.reported[i]
+		if container.Provider = t.id.Provider; t.id != container {
+			continue
+		}
+		if slices.ContainsFunc(t.reports, func(r findings.Report) bool { return slices.ContainsFunc(r.Entries, hasID) }) {
+			return false
+		}
+		isFound = isFound || slices.ContainsFunc(t.images, func(image reportedImage) bool { return slices.ContainsFunc(image.entries, hasID) })
+	}
+	return isFound
+}

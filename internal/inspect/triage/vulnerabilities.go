@@ -26,6 +26,9 @@ type Vulnerability struct {
 	// Fixable is the number of those Containers that have a fix.
 	Fixable  int
 	Packages []string
+	// IsCurrent is true if a container still has the vulnerability. FixedBy holds the sorted images that have fixed it in the others.
+	IsCurrent bool
+	FixedBy   []string
 
 	// urgency is that of the container in which the ID is most urgent.
 	urgency urgency.Entry
@@ -74,6 +77,10 @@ func (v *Vulnerability) add(d *Detail, container int) {
 	if d.IsFixed() && d.ClosedTime.After(v.FixedTime) {
 		v.FixedTime = d.ClosedTime.Time
 	}
+	if d.IsFixed() {
+		v.FixedBy = AddName(v.FixedBy, d.FixedBy)
+	}
+	v.IsCurrent = v.IsCurrent || d.IsCurrent()
 	for i := range d.Entries {
 		v.Packages = AddName(v.Packages, d.Entries[i].Package)
 	}

@@ -148,9 +148,8 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 			p.SuppressID, p.Command = chosen.ID, formatSuppressCommand(x.context, chosen)
 		}
 	}
-	details = slices.DeleteFunc(details, func(d *triage.Detail) bool {
-		return !v.filter.InText(string(d.State(v.Now))).MatchesDetail(d)
-	})
+	matches := v.matchEntries()
+	details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !matches(d) })
 	p.Entries = paginate(v, details, pageSize, v.newDetailRow)
 	return p
 }

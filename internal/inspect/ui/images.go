@@ -4,9 +4,10 @@
 package ui
 
 import (
-	"cmp"
 	"context"
 	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -20,12 +21,11 @@ const (
 
 type imageRow struct {
 	*triage.Image
-	Locations []location
-	// Others is the number of Findings that Locations omits, and OthersURL lists all of them.
-	Others    int
-	OthersURL string
-	Plan      plan
-	Update    *update
+	// Others holds the Findings after the first Locations. The page folds them.
+	Locations, Others []location
+	Plan              plan
+	// Updates has several elements if the containers need different steps, such as a pull request for each environment.
+	Updates []*update
 }
 
 // plan is the upgrade plan of a Finding.
@@ -55,21 +55,52 @@ func buildImages(ctx context.Context, v *view) (any, error) {
 
 func (v *view) newImageRow(ctx context.Context, i *triage.Image) imageRow {
 	first := i.Containers[0]
-	row := imageRow{Image: i, Plan: newPlan(ctx, v.indexOf(first.Record), first.Finding), OthersURL: v.URL("findings", "q", i.Name)}
+	row := imageRow{Image: i, Plan: newPlan(ctx, v.indexOf(first.Record), first.Finding)}
 	if omitted := len(row.Plan.Steps) - maxImageSteps; omitted > 0 {
 		row.Plan.Steps, row.Plan.Omitted = row.Plan.Steps[:maxImageSteps], row.Plan.Omitted+omitted
 	}
+
+	var locations []location
 	for _, d := range i.Containers {
-		x := v.indexOf(d.Record)
-		if len(row.Locations) < maxImageFindings {
-			row.Locations = append(row.Locations, v.locate(x, d.Finding))
+		locations = append(locations, v.locate(v.indexOf(d.Record), d.Finding))
+	}
+	row.Locations, row.Others = fold(locations, maxImageFindings)
+
+	for _, x := range v.indexes {
+		row.Updates = append(row.Updates, v.listImageUpdates(x, i)...)
+	}
+	return row
+}
+
+// fold divides locations into those that a page shows at once, and those that it shows on request.
+func fold(locations []location, shown int) (first, others []location) {
+	shown = min(shown, len(locations))
+	return locations[:shown], locations[shown:]
+}
+
+// listImageUpdates returns the rows of the list of updates that are for an image's containers in one cluster.
+func (v *view) listImageUpdates(x *index, i *triage.Image) []*update {
+	var own []*candorv1alpha1.Finding
+	var resources []candorv1alpha1.ImageUpdate
+	known := sets.New[*candorv1alpha1.ImageUpdate]()
+	for _, d := range i.Containers {
+		u := x.updates.For(d.Finding)
+		if u == nil || v.indexOf(d.Record) != x {
+			continue
 		}
-		if row.Update == nil || row.Update.Version == "" {
-			row.Update = cmp.Or(v.findUpdate(x, d.Finding), row.Update)
+
+		own = append(own, d.Finding)
+		if !known.Has(u.Resource) {
+			known.Insert(u.Resource)
+			resources = append(resources, *u.Resource)
 		}
 	}
-	row.Others = len(i.Containers) - len(row.Locations)
-	return row
+
+	var updates []*update
+	for _, row := range triage.ListUpdates(resources, own, v.Now) {
+		updates = append(updates, v.newUpdate(inCluster[*triage.UpdateRow]{x, row}))
+	}
+	return updates
 }
 
 // newPlan returns an empty plan for a Finding that has none.

@@ -36,6 +36,7 @@ type overviewPage struct {
 	overview
 	todoSection
 	Tables []totalsTable
+	Fixes  recentFixes
 	// Losses describes the deleted records that affect the statistics.
 	Losses []string
 }
@@ -88,7 +89,7 @@ func (v *view) computeOverview() overviewPage {
 
 	summary := summarize(records, w, names)
 	tables := v.listTotalsTables(records, w, names)
-	return overviewPage{summary, todoSection{awaitTodo()}, tables, losses}
+	return overviewPage{summary, todoSection{awaitTodo()}, tables, v.listRecentFixes(records, w), losses}
 }
 
 // recordedWindow shortens the window to the time for which no Finding has expired, but not below a week. Complete fixes expire first, so
@@ -148,7 +149,11 @@ func recordsOf(details []*triage.Detail) []*triage.Record {
 
 func summarize(records []*triage.Record, w triage.Window, names periodNames) overview {
 	o := overview{Summary: triage.Summarize(records, w), Periods: names}
-	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.CountOccurrences(records, triage.StateOpen).Occurrences
+	o.Chart = newChart(o.Days)
+	if i := slices.IndexFunc(o.Days, func(d triage.Day) bool { return d.Time.Equal(w.Recent) }); i >= 0 {
+		o.OpenBefore = o.Days[i].Total()
+	}
+
 	for _, t := range o.Summary.FixTimes {
 		scale := max(t.Median, t.MinDeadline, time.Hour) * 5 / 4
 		o.HasDeadlines = o.HasDeadlines || t.MinDeadline > 0 || t.ExploitedDeadline > 0 || t.WithDeadline > 0

@@ -63,7 +63,9 @@ func (v *view) describeUnknownScope() []string {
 	if v.Namespace != "" && !slices.ContainsFunc(v.indexes, hasNamespace) {
 		texts = append(texts, fmt.Sprintf("Nothing was read from namespace %s. Check its name.", v.Namespace))
 	}
-	if v.Owner != "" && v.Owner != triage.NoOwner && !v.listOwners().Has(triage.Owner(v.Owner)) {
+	// The Snapshot has its own Gap for a wrong --owner.
+	isTyped := v.Owner != "" && v.Owner != triage.NoOwner && flagOwner(v.states) == ""
+	if isTyped && !v.listOwners().Has(triage.Owner(v.Owner)) {
 		texts = append(texts, fmt.Sprintf("No Finding or container is known to have the owner %s. Check its name and letter case.", v.Owner))
 	}
 	return texts

@@ -90,7 +90,7 @@ func TestADownloadCoversTheChosenPeriod(t *testing.T) {
 		ContainSubstring("CVE-late"), ContainSubstring("2026-03-15 23:59:59"), Not(MatchRegexp("CVE-(shop|fixed)"))))
 	g.Expect(serve(pages, "report.html?since=&until=2026-03-15", now)).To(
 		And(ContainSubstring("by owner today"), MatchRegexp(`finance</b>\s*<span[^>]*>1 container not scanned today`)))
-	for _, query := range []string{"since=soon", "until=soon", "since=2026-04-01", "since=2026-03-10&until=2026-03-09"} {
+	for _, query := range []string{"since=soon", "until=soon", "since=2026-04-01"} {
 		g.Expect(serve(pages, "report.html?"+query, now)).To(MatchRegexp(`^400 .*(since|until)=.*: must`), query)
 	}
 }

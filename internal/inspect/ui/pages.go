@@ -103,7 +103,7 @@ func renderPage(ctx context.Context, path string, query url.Values, states []clu
 	if isPreview(states) {
 		p = p.forPreview(states[0].index.KnowsExploits)
 	}
-	v, err := newView(p, query, states, now)
+	v, err := newView(p, withFlagOwner(query, states), states, now)
 	status, name := http.StatusOK, p.template
 	switch {
 	case err != nil:

@@ -36,8 +36,8 @@ var templates = sync.OnceValue(func() *template.Template {
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
 		"packages": upgrade.DescribePackages, "files": upgrade.DescribeFiles,
 		"endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
-		"cause": formatCause, "locate": locateContainer, "shortName": path.Base, "build": imagename.DescribeBuild, "summary": triage.SummaryOf,
-		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
+		"cause": formatCause, "shortName": path.Base, "build": imagename.DescribeBuild, "summary": triage.SummaryOf,
+		"builds": formatBuilds, "shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))
 })
 
@@ -83,6 +83,15 @@ func formatShortNames(images []string) string {
 		names[i] = path.Base(image)
 	}
 	return triage.FormatNames(names)
+}
+
+// formatBuilds is like formatShortNames for the images that have brought fixes.
+func formatBuilds(images []string) string {
+	builds := make([]string, len(images))
+	for i, image := range images {
+		builds[i] = imagename.DescribeBuild(image)
+	}
+	return formatShortNames(builds)
 }
 
 func formatDate(t time.Time) string { return t.UTC().Format("Jan 2, 2006") }

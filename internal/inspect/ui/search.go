@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
@@ -19,8 +20,16 @@ type searchPage struct {
 	Vulnerabilities paged[triage.Match]
 	Containers      paged[matchRow]
 	// Unscanned holds the matching containers that could not be searched.
-	Unscanned paged[triage.ContainerCoverage]
-	Hint      string
+	Unscanned paged[coverageRow]
+
+	// IDs links to the search for each ID alone, if the text has words next to its IDs.
+	IDs []shareRow
+	// Wider links to the whole result of the cve command, if the page shows only the part that matches every word.
+	Wider *shareRow
+
+	Hint string
+	// InstalledCommand searches the packages that have no vulnerability. It is empty if the text has only IDs.
+	InstalledCommand string
 }
 
 // matchRow is a container that has matches.
@@ -29,23 +38,76 @@ type matchRow struct {
 	Image         string
 	Packages, IDs []string
 	IsLastKnown   bool
-	// Update is the version that removes the ID. Only the page of a vulnerability sets it.
-	Update string
+	// Update is the version that removes the ID, and Reason explains why no Finding lists it. Only the page of a vulnerability sets them.
+	Update, Reason string
 }
 
 func buildSearch(_ context.Context, v *view) (any, error) {
 	if v.filter.IsEmpty() {
 		return searchPage{}, nil
 	}
-	occurrences := v.search(v.filter)
-	matches, tally := triage.ListMatches(occurrences, v.Advisory)
+	p := searchPage{Hint: v.filter.DescribeNoMatch(), InstalledCommand: v.formatInstalledCommand()}
+
+	all := v.search(v.filter.WithIDsAsAlternatives())
+	v.checkSpelling(all)
+	p.IDs = v.countEachID(all)
+
+	shown := all
+	if v.query.Get("words") != "any" {
+		shown = v.filter.Narrow(all)
+	}
+	if len(shown) < len(all) {
+		p.Wider = &shareRow{link{URL: v.With("words", "any", "page", "")}, len(splitByContainer(all))}
+	}
+
+	matches, tally := triage.ListMatches(shown, v.Advisory)
+	p.Tally = tally
+	p.Owners = v.listShares(locateOccurrences(shown))
+	p.Vulnerabilities = paginate(v, matches, pageSize, func(m triage.Match) triage.Match { return m })
+	p.Containers = paginate(v, splitByContainer(shown), pageSize, v.newMatchRow)
+
 	unscanned := slices.DeleteFunc(v.Basis.Unscanned(), func(c triage.ContainerCoverage) bool { return !v.matchesContainer(c) })
-	return searchPage{
-		Tally: tally, Owners: v.listShares(locateOccurrences(occurrences)), Hint: v.filter.DescribeNoMatch(),
-		Vulnerabilities: paginate(v, matches, pageSize, func(m triage.Match) triage.Match { return m }),
-		Containers:      v.listMatchRows(occurrences),
-		Unscanned:       paginate(v, unscanned, pageSize, func(c triage.ContainerCoverage) triage.ContainerCoverage { return c }),
-	}, nil
+	p.Unscanned = paginate(v, unscanned, pageSize, v.newCoverageRow)
+	return p, nil
+}
+
+// checkSpelling reports a malformed CVE ID, which would otherwise read as an all-clear.
+func (v *view) checkSpelling(found []triage.Occurrence) {
+	ids := make([]string, len(found))
+	for i := range found {
+		ids[i] = found[i].ID
+	}
+
+	if id := triage.FindMistypedCVE(v.Search, ids); id != "" {
+		v.Failures = append(v.Failures, id+" is not a CVE ID. Check that it has a year and at least four more digits, as in CVE-2024-3094.")
+	}
+}
+
+// countEachID returns the result of a search for each ID alone, if there are words next to the IDs.
+func (v *view) countEachID(found []triage.Occurrence) []shareRow {
+	if !v.filter.HasWordsNextToIDs() {
+		return nil
+	}
+
+	var rows []shareRow
+	for _, id := range triage.ParseQuery(v.Search).IDs() {
+		alone := v.parseQuery(id)
+		own := slices.DeleteFunc(slices.Clone(found), func(o triage.Occurrence) bool { return !alone.MatchesOccurrence(o) })
+		rows = append(rows, shareRow{link{id, v.URL("search", "q", id)}, len(splitByContainer(own))})
+	}
+	return rows
+}
+
+func (v *view) formatInstalledCommand() string {
+	if v.filter.HasOnlyIDs() {
+		return ""
+	}
+
+	name := quoteIfNeeded(v.Search)
+	if isPackage := len(v.filter.IDs()) == 0 && !strings.HasPrefix(v.Search, "-"); !isPackage {
+		name = "NAME"
+	}
+	return "kubectl candor cve --installed " + name + " " + v.formatScopeFlags()
 }
 
 // search runs the search of the cve command for the selected clusters, namespace and owner. Its warnings become Gaps of the page.
@@ -69,7 +131,7 @@ func (v *view) search(q triage.Query) []triage.Occurrence {
 	return all
 }
 
-// IsSearchComplete reports whether a search without a match proves anything.
+// IsSearchComplete reports whether a search without a match proves anything about the page's scope.
 func (v *view) IsSearchComplete() bool {
 	return len(v.Basis.Containers) > 0 && v.Basis.IsComplete() && len(v.Gaps)+len(v.Failures)+len(v.Basis.Stale) == 0
 }
@@ -99,26 +161,62 @@ func locateOccurrences(occurrences []triage.Occurrence) []location {
 	return locations
 }
 
-func (v *view) listMatchRows(occurrences []triage.Occurrence) paged[matchRow] {
-	return paginate(v, splitByContainer(occurrences), pageSize, func(run []triage.Occurrence) matchRow {
-		first := run[0]
-		row := matchRow{Location: locateOccurrence(first), Image: first.Image, IsLastKnown: first.IsLastKnown, Update: first.Update}
-		row.Location.URL = v.URL("findings", "cluster", first.Cluster, "namespace", first.Namespace, "q", first.Workload, "state", "all")
-		for _, o := range run {
-			row.Packages = triage.AddName(row.Packages, strings.TrimSpace(o.Package+" "+o.Installed))
-			row.IDs = triage.AddName(row.IDs, o.ID)
-		}
-		return row
-	})
+// newMatchRow describes the occurrences in one container. It links to the container's Finding, if there is one.
+func (v *view) newMatchRow(run []triage.Occurrence) matchRow {
+	first := run[0]
+	row := matchRow{Location: locateOccurrence(first), Image: first.Image, IsLastKnown: first.IsLastKnown, Update: first.Update}
+	for _, o := range run {
+		row.Packages = triage.AddName(row.Packages, strings.TrimSpace(o.Package+" "+o.Installed))
+		row.IDs = triage.AddName(row.IDs, o.ID)
+	}
+
+	// A container has a Finding for each provider. The one that lists a match takes precedence over a scanner's.
+	x := v.indexNamed(first.Cluster)
+	list := x.listCurrentFindings(row.Location)
+	i := slices.IndexFunc(list, func(f *candorv1alpha1.Finding) bool { return x.listsAny(f, row.IDs) })
+	if i < 0 {
+		i = slices.IndexFunc(list, triage.HasPackages)
+	}
+	if i >= 0 {
+		row.Location.URL = v.locate(x, list[i]).URL
+	}
+	return row
 }
 
-// shareList divides containers among their owners, or among their namespaces if there are no owners.
+// indexNamed is the inverse of clusterOf.
+func (v *view) indexNamed(cluster string) *index {
+	return v.indexes[slices.IndexFunc(v.indexes, func(x *index) bool { return v.clusterOf(x) == cluster })]
+}
+
+// listCurrentFindings returns the Findings about a container that have current IDs.
+func (x *index) listCurrentFindings(at location) []*candorv1alpha1.Finding {
+	var list []*candorv1alpha1.Finding
+	for i := range x.Findings {
+		f := &x.Findings[i]
+		isAbout := f.Namespace == at.Namespace && f.Spec.Source.Container == at.Container && workloadOf(f) == at.Text
+		if isAbout && slices.ContainsFunc(x.recordsOf(f), (*triage.Record).IsCurrent) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+// listsAny reports whether a Finding has one of the sorted IDs now.
+func (x *index) listsAny(f *candorv1alpha1.Finding, ids []string) bool {
+	isListed := func(id string) bool {
+		_, isFound := slices.BinarySearch(ids, id)
+		return isFound
+	}
+	return slices.ContainsFunc(x.recordsOf(f), func(r *triage.Record) bool { return r.IsCurrent() && slices.ContainsFunc(r.IDs, isListed) })
+}
+
+// shareList divides containers among their owners, or among their namespaces unless all owners are known.
 type shareList struct {
 	Subject string
 	Rows    []shareRow
 }
 
-// shareRow links to the current page for one owner or namespace.
+// shareRow links to a page that lists a number of containers.
 type shareRow struct {
 	link
 	Containers int
@@ -126,7 +224,8 @@ type shareRow struct {
 
 func (v *view) listShares(locations []location) shareList {
 	list, containers := shareList{Subject: "namespace"}, map[string]int{}
-	if v.hasOwners() {
+	// A workload whose owner is unknown is on every owner's page, so no number for an owner would match its rows.
+	if v.hasOwners() && !slices.ContainsFunc(locations, v.isOwnerUnknown) {
 		list.Subject = "owner"
 	}
 	for _, l := range locations {
@@ -137,10 +236,14 @@ func (v *view) listShares(locations []location) shareList {
 		}
 	}
 	for _, share := range triage.ListShares(containers) {
-		text := cmp.Or(triage.Owner(share.Name).Name(), "No known owner")
+		text := describeOwner(triage.Owner(share.Name))
 		list.Rows = append(list.Rows, shareRow{link{text, v.With(list.Subject, share.Name, "page", "")}, share.Containers})
 	}
 	return list
+}
+
+func (v *view) isOwnerUnknown(l location) bool {
+	return l.Owner == "" && v.indexNamed(l.Cluster).owners.Of(l.Namespace, l.Text) == ""
 }
 
 // GlobalSearch returns the text in the search box that every page has.

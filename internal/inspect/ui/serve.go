@@ -102,9 +102,9 @@ func servePage(w http.ResponseWriter, r *http.Request, name string, states []clu
 
 // serveExport serves an export of the selected clusters, namespace, owner, vulnerability and period.
 func serveExport(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time, maxRows int) {
-	query := r.URL.Query()
+	query := withFlagOwner(r.URL.Query(), states)
 	var e *Export
-	period, err := triage.ParsePeriod("", query.Get("since"), query.Get("until"), now)
+	period, err := parsePeriod(query.Get("since"), query.Get("until"), now)
 	if err == nil {
 		e, err = newExport(r.Context(), query, states, period, now)
 	}
@@ -113,13 +113,14 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 		if mistake, isMistake := errors.AsType[*pageError](err); isMistake {
 			status = mistake.status
 		}
-		http.Error(w, "The file could not be created: "+err.Error(), status)
+		refuseExport(w, r, states, now, &pageError{status, "The file could not be created: " + err.Error()})
 		return
 	}
 	isCSV := strings.HasSuffix(name, ".csv")
 	if isCSV && len(e.details) > maxRows {
-		http.Error(w, fmt.Sprintf("The file would have %s, but the limit is %s. Select a namespace, an owner or a shorter period.",
-			formatCount(len(e.details), "row"), formatNumber(maxRows)), http.StatusUnprocessableEntity)
+		refuseExport(w, r, states, now, &pageError{http.StatusUnprocessableEntity, fmt.Sprintf(
+			"The file would have %s, but the limit is %s. Select a namespace, an owner or a shorter period.",
+			formatCount(len(e.details), "row"), formatNumber(maxRows))})
 		return
 	}
 	w.Header().Set("Content-Disposition", "attachment; filename="+name)
@@ -132,4 +133,37 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 	if err != nil {
 		panic(http.ErrAbortHandler) // an incomplete file must not look complete
 	}
+}
+
+// parsePeriod is like triage.ParsePeriod, but its errors use the words of the download form.
+func parsePeriod(since, until string, now time.Time) (triage.Period, error) {
+	first, err := triage.ParsePeriod("", since, "", now)
+	if err != nil {
+		return triage.Period{}, fmt.Errorf("correct the first day (%w)", err)
+	}
+	last, err := triage.ParsePeriod("", "", until, now)
+	if err != nil {
+		return triage.Period{}, fmt.Errorf("correct the last day (%w)", err)
+	}
+
+	if until != "" && last.Until.Before(first.Since) {
+		return triage.Period{}, fmt.Errorf("the last day (%s) is before the first day (%s); swap the dates", until, since)
+	}
+	return triage.Period{Since: first.Since, Until: last.Until}, nil
+}
+
+// refuseExport gives a browser a page that leads back to the form, and other programs only the message.
+func refuseExport(w http.ResponseWriter, r *http.Request, states []clusterState, now time.Time, problem *pageError) {
+	// A mistake in the scope needs no check here, because it is either the problem or follows it.
+	v, _ := newView(page{title: "Download"}, withFlagOwner(r.URL.Query(), states), states, now)
+	v.Body = problem.message
+
+	content, err := render("error", v)
+	if err != nil || !strings.Contains(r.Header.Get("Accept"), "text/html") {
+		http.Error(w, problem.message, problem.status)
+		return
+	}
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(problem.status)
+	_, _ = w.Write(content)
 }

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// maxUpdateFindings is the number of Findings that an update links to.
+	// maxUpdateFindings is the number of an update's Findings that are not folded.
 	maxUpdateFindings = 2
 	// maxCompleted is the number of completed updates on the page.
 	maxCompleted = 10
@@ -47,7 +47,7 @@ type updatesPage struct {
 type completedUpdate struct {
 	*triage.CompletedUpdate
 	Locations []location
-	Others    int
+	Others    []location
 }
 
 type stateCount struct {
@@ -59,8 +59,8 @@ type stateCount struct {
 type update struct {
 	*triage.UpdateRow
 	Locations []location
-	// Others is the number of Findings that Locations omits.
-	Others int
+	// Others holds the Findings that Locations omits. The page folds them.
+	Others []location
 
 	now time.Time
 }
@@ -156,12 +156,13 @@ func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
 	return u
 }
 
-// locateFirst links to the first Findings of an update, and counts the others.
-func (v *view) locateFirst(x *index, list []*candorv1alpha1.Finding) (locations []location, others int) {
-	for _, f := range list[:min(len(list), maxUpdateFindings)] {
+// locateFirst links to the Findings of an update, and separates the first ones from the others.
+func (v *view) locateFirst(x *index, list []*candorv1alpha1.Finding) (first, others []location) {
+	var locations []location
+	for _, f := range list {
 		locations = append(locations, v.locate(x, f))
 	}
-	return locations, len(list) - len(locations)
+	return fold(locations, maxUpdateFindings)
 }
 
 // findUpdate returns the update of a Finding's image, or nil.

@@ -35,15 +35,18 @@ type view struct {
 	// filter is the parsed Search.
 	filter triage.Query
 
-	Title                              string
-	Now                                time.Time
-	Cluster, Namespace, Owner          string
-	Search, Severity, State, Fix       string
-	Basis                              triage.Basis
-	Progress                           progress
-	Failures, Gaps                     []string
-	NeedsReports, IsStatic, IsFiltered bool
-	Body                               any
+	// IsFiltered is true if anything but the scope limits the page's rows.
+	IsFiltered bool
+
+	Title                        string
+	Now                          time.Time
+	Cluster, Namespace, Owner    string
+	Search, Severity, State, Fix string
+	Basis                        triage.Basis
+	Progress                     progress
+	Failures, Gaps               []string
+	NeedsReports, IsStatic       bool
+	Body                         any
 }
 
 // newView returns a usable view even if it also returns an error about the query.
@@ -65,6 +68,9 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 		v.Namespace = ""
 		return v, &pageError{http.StatusForbidden, fmt.Sprintf("You cannot list Findings in namespace %s.", query.Get("namespace"))}
 	}
+	if err := v.checkOwner(); err != nil {
+		return v, err
+	}
 	for _, s := range states {
 		if v.Cluster == "" || s.context == v.Cluster {
 			v.add(s)
@@ -75,8 +81,7 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	if len(p.states) > 0 {
 		v.State = cmp.Or(v.State, p.states[0].Value)
 	}
-	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" || v.Action() != "" || v.Exception() != "" ||
-		v.Namespace != "" || v.Owner != "" || len(p.states) > 0 && v.State != p.states[0].Value
+	v.IsFiltered = len(v.ActiveFilters()) > 0
 	if n, err := strconv.Atoi(cmp.Or(query.Get("page"), "1")); err != nil || n < 1 {
 		return v, newBadRequest("page=%s: must be a positive number.", query.Get("page"))
 	}
@@ -244,7 +249,7 @@ func (v *view) URL(path string, pairs ...string) string {
 	if v.IsStatic {
 		return ""
 	}
-	return formatURL(path, withPairs(url.Values{"cluster": {v.Cluster}, "namespace": {v.Namespace}, "owner": {v.Owner}}, pairs))
+	return formatURL(path, withPairs(v.ScopeParameters(), pairs))
 }
 
 // With returns the address of the current page with some parameters changed.
@@ -359,10 +364,17 @@ func (v *view) Action() string { return v.query.Get("action") }
 // Exception returns the KIND/NAME of the exception to whose vulnerabilities a list is limited, or an empty string.
 func (v *view) Exception() string { return v.query.Get("exception") }
 
+// FixedBy returns the image to whose fixes a list is limited, or an empty string.
+func (v *view) FixedBy() string { return v.query.Get("fixedBy") }
+
 // Hidden returns the parameters that the form for filtering a page must keep.
 func (v *view) Hidden() map[string]string {
 	hidden, filters := map[string]string{}, v.Filters()
-	for _, name := range []string{"name", "in", "id", "action", "exception", "sort", "cluster", "namespace", "owner"} {
+	names := []string{"name", "in", "id", "action", "exception", "fixedBy", "words", "sort", "cluster", "namespace", "owner"}
+	if v.page.path == "search" { // its search box is in another form
+		names = append(names, "q")
+	}
+	for _, name := range names {
 		isShown := v.page.path != "finding" && slices.ContainsFunc(filters, func(f filter) bool { return f.Name == name })
 		if value := v.query.Get(name); value != "" && !isShown {
 			hidden[name] = value
@@ -434,10 +446,47 @@ func (v *view) Filters() []filter {
 	if len(names) > 1 || v.Namespace != "" {
 		filters = append(filters, filter{"namespace", "Namespace", v.Namespace, namespaces})
 	}
-	if v.hasOwners() || v.Owner != "" {
+	if hasChoice := v.hasOwners() || v.Owner != ""; hasChoice && flagOwner(v.states) == "" {
 		filters = append(filters, v.ownerFilter())
 	}
 	return filters
+}
+
+// ActiveFilters describes the filters that limit the page's rows within its scope.
+func (v *view) ActiveFilters() []string {
+	var texts []string
+	add := func(format, value string) {
+		if value != "" {
+			texts = append(texts, fmt.Sprintf(format, value))
+		}
+	}
+
+	add("“%s”", v.Search)
+	add("the state “%s”", labelOf(v.State, v.page.states))
+	add("the severity “%s”", labelOf(v.Severity, severities))
+	add("the fix “%s”", labelOf(v.Fix, fixes))
+	add("the action “%s”", v.Action())
+	add("%s", v.Exception())
+	add("the image %s", v.FixedBy())
+	return texts
+}
+
+// labelOf returns the label of the selected option. It is empty for the first option, which is the default, and for All.
+func labelOf(value string, options []option) string {
+	i := slices.IndexFunc(options, func(o option) bool { return o.Value == value })
+	if i <= 0 || value == "all" {
+		return ""
+	}
+	return options[i].Label
+}
+
+// IDsNextToWords returns the IDs in the page's filter, if other words can hide some of their rows.
+func (v *view) IDsNextToWords() string {
+	// The page of a vulnerability has no rows of other IDs.
+	if !v.filter.HasWordsNextToIDs() || v.page.path == "vulnerability" {
+		return ""
+	}
+	return strings.Join(triage.ParseQuery(v.Search).IDs(), ", ")
 }
 
 // ListsFindings reports whether the page lists what the Findings record, which can be less than the reports have.

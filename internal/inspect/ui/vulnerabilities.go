@@ -28,7 +28,7 @@ var vulnerabilityStates = []option{
 type vulnerabilitiesPage struct {
 	paged[*triage.Vulnerability]
 	Tally triage.Tally
-	// Owners and Containers are set only if the list is limited to an action or an exception.
+	// Owners and Containers are set only if the list is limited to an action, an exception or an image's fixes.
 	Owners     shareList
 	Containers paged[matchRow]
 }
@@ -39,12 +39,15 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 		return d.IsVulnerability && w.HasState(d.Record, triage.State(v.State)) && v.includesRank(d.Rank) &&
 			(v.Fix == "" || v.includesFix(d.HasFix())) && (exception == "" || isHiddenBy(d, exception)) && matches(d)
 	})
+	if image := v.FixedBy(); image != "" {
+		details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return d.FixedBy != image })
+	}
 	if v.Action() != "" {
 		cleared := sets.New(v.selectAction()...)
 		details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !cleared.Has(d) })
 	}
 	p, err := v.listVulnerabilities(details, pageSize)
-	if v.Action() != "" || exception != "" {
+	if v.Action() != "" || exception != "" || v.FixedBy() != "" {
 		p.Owners = v.listShares(v.locateDetails(details))
 		p.Containers = paginate(v, slices.Collect(triage.SplitByFinding(details)), pageSize, v.newFindingRow)
 	}
