@@ -76,6 +76,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		s.trackDigests(&next.Spec, v)
 		trackEnd(&next.Spec, s.spec, v.end, whole)
 		s.setSuppressedExploits(next, v, suppressed, whole)
+		s.recordContext(next, v, suppressed.Matches)
 	}
 	s.trackSystem(next, v)
 	if s.err != nil {
