@@ -131,7 +131,7 @@ func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, err
 	}
 	var err error
 	guard.Cache, err = ctrlcache.New(cfg, options)
-	return cache.SharingCache{Cache: guard}, err
+	return &cache.SharingCache{Cache: guard}, err
 }
 
 // dropUnreadMetadata strips the metadata that the controllers do not read. Users can store up to a megabyte of metadata in each custom

@@ -235,7 +235,7 @@ func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule
 // teamRules returns the rules that the Suppressions in a namespace define.
 func (r *recipient) teamRules(namespace string) (suppression.Rules, bool) {
 	rules, isRead := r.Rules(namespace)
-	return slices.DeleteFunc(slices.Clone(rules), func(rule suppression.Rule) bool { return rule.Kind != suppression.KindSuppression }), isRead
+	return rules.Where(func(rule *suppression.Rule) bool { return rule.Kind == suppression.KindSuppression }), isRead
 }
 
 // HaveSameSuppressions reports whether two versions of a Finding name the same Suppressions. Only a condition's message names the one that

@@ -24,7 +24,7 @@ import (
 func newClusterTimeline(t *testing.T, format sinkserver.Format, events ...candorv1alpha1.EventType) *timeline {
 	t.Helper()
 	l := newTimeline(t, format, withEvents(events...), asClusterPolicy)
-	rules := suppression.Rules{
+	rules := suppression.RulesOf([]suppression.Rule{
 		{Kind: suppression.KindSuppression, Name: "zlib", Expiration: noon.AddDate(0, 1, 0), Spec: &candorv1alpha1.SuppressionSpec{
 			Packages: []string{"zlib"}, Reason: "Not loaded <!channel>", Category: candorv1alpha1.CategoryAcceptedRisk,
 		}},
@@ -32,7 +32,7 @@ func newClusterTimeline(t *testing.T, format sinkserver.Format, events ...candor
 			Workload: &candorv1alpha1.WorkloadReference{Kind: "Job", Name: "migrate"}, Reason: "Runs offline",
 		}},
 		{Kind: suppression.KindClusterSuppression, Name: "curl", Spec: &candorv1alpha1.SuppressionSpec{Packages: []string{"curl"}}},
-	}
+	}...)
 	l.target.Rules = func(string) (suppression.Rules, bool) { return rules, true }
 	l.entries = []findings.Entry{{ID: "CVE-2026-1", Package: "zlib"}, {ID: "CVE-2026-2", Package: "zlib"}, {ID: "CVE-2026-3", Package: "curl"}}
 	return l
@@ -180,7 +180,7 @@ func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
 			rules, _ := l.target.Rules("")
 			l.target.Rules = func(string) (suppression.Rules, bool) { return rules, true }
 			rule := suppression.RuleOf(&candorv1alpha1.Suppression{ObjectMeta: metav1.ObjectMeta{Name: "forever", CreationTimestamp: l.time()}, Spec: *spec}, 0)
-			rules = append(rules, rule)
+			rules = suppression.Join(rules, suppression.RulesOf(rule))
 			before := f.DeepCopy()
 			l.Expect(HaveSameSuppressions(before, f)).To(BeTrue())
 			if rule.SelectsWholeFindings() {

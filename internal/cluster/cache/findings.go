@@ -42,18 +42,28 @@ type sharedFindings struct{ items []*candorv1alpha1.Finding }
 
 func (*sharedFindings) ApplyToList(*client.ListOptions) {}
 
-// SharingCache is a cache from which ListFindings can read without copying.
-type SharingCache struct{ cache.Cache }
+// SharingCache is a cache from which ListFindings and ListRules can read without copying.
+type SharingCache struct {
+	cache.Cache
+
+	rules ruleSets
+}
 
 // List implements client.Reader.
-func (c SharingCache) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	var shared *sharedFindings
+func (c *SharingCache) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) (err error) {
 	if len(options) > 0 {
-		shared, _ = options[len(options)-1].(*sharedFindings)
+		switch shared := options[len(options)-1].(type) {
+		case *sharedFindings:
+			return c.shareFindings(ctx, shared, list, options)
+		case *sharedRules:
+			shared.rules, err = c.rules.get(ctx, c.Cache, shared.query)
+			return err
+		}
 	}
-	if shared == nil {
-		return c.Cache.List(ctx, list, options...)
-	}
+	return c.Cache.List(ctx, list, options...)
+}
+
+func (c *SharingCache) shareFindings(ctx context.Context, shared *sharedFindings, list client.ObjectList, options []client.ListOption) error {
 	var err error
 	switch o := (&client.ListOptions{}).ApplyOptions(options); {
 	case o.FieldSelector != nil || o.LabelSelector != nil:

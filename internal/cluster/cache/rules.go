@@ -8,8 +8,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -18,39 +23,47 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=clustersuppressions;vexsources,verbs=get;list;watch
 
-// ListRules returns the rules that apply in a namespace, including expired ones. The caller must not modify the resources in the rules.
+// ListRules returns the rules that apply in a namespace, including expired ones. The caller must not modify them.
 func ListRules(ctx context.Context, reader client.Reader, namespace string) (suppression.Rules, error) {
 	operatingPolicy, err := GetOperatingPolicy(ctx, reader)
 	if err != nil {
-		return nil, err
+		return suppression.Rules{}, err
 	}
-	var own candorv1alpha1.SuppressionList
-	var shared candorv1alpha1.ClusterSuppressionList
-	var sources candorv1alpha1.VEXSourceList
-	if err := errors.Join(
-		reader.List(ctx, &own, client.InNamespace(namespace), client.UnsafeDisableDeepCopy),
-		reader.List(ctx, &shared, client.UnsafeDisableDeepCopy),
-		reader.List(ctx, &sources, client.UnsafeDisableDeepCopy),
-	); err != nil {
-		return nil, fmt.Errorf("listing the Suppressions for namespace %s: %w", namespace, err)
+
+	maxAge := suppression.MaxAge(operatingPolicy)
+	own, ownErr := listOwnRules(ctx, reader, namespace, maxAge)
+	shared, sharedErr := ruleQuery{kind: suppression.KindClusterSuppression, maxAge: maxAge}.run(ctx, reader)
+	sources, sourcesErr := ruleQuery{kind: suppression.KindVEXSource}.run(ctx, reader)
+	if err := errors.Join(ownErr, sharedErr, sourcesErr); err != nil {
+		return suppression.Rules{}, fmt.Errorf("listing the Suppressions for namespace %s: %w", namespace, err)
 	}
-	resources := suppression.Resources{Suppressions: own.Items, ClusterSuppressions: shared.Items, VEXSources: sources.Items}
-	rules := suppression.NewRules(resources, suppression.MaxAge(operatingPolicy))
-	if len(own.Items) > 0 {
-		policies, err := LoadPolicies(ctx, reader, namespace)
-		if err != nil {
-			return nil, err
-		}
-		rules.SetIgnoredProviders(policies.IgnoredProviders(namespace))
-	}
+
+	rules := suppression.Join(own, shared, sources)
 	if !rules.NeedLabels() {
 		return rules, nil
 	}
 	labels, err := GetNamespaceLabels(ctx, reader, namespace)
 	if err != nil {
-		return nil, err
+		return suppression.Rules{}, err
 	}
 	return rules.In(namespace, labels), nil
+}
+
+// listOwnRules returns the rules of a namespace's Suppressions. It takes the ignored providers from the policies, because the status of a
+// Suppression can be behind them.
+func listOwnRules(ctx context.Context, reader client.Reader, namespace string, maxAge time.Duration) (suppression.Rules, error) {
+	query := ruleQuery{kind: suppression.KindSuppression, namespace: namespace, maxAge: maxAge}
+	rules, err := query.run(ctx, reader)
+	if err != nil || rules.IsEmpty() {
+		return rules, err
+	}
+
+	policies, err := LoadPolicies(ctx, reader, namespace)
+	if err != nil {
+		return rules, err
+	}
+	query.ignoredProviders = strings.Join(policies.IgnoredProviders(namespace), " ")
+	return query.run(ctx, reader)
 }
 
 // ListSelectedFindings returns the cached Findings that a rule may affect. The result ignores the namespace selector. The caller must not
@@ -64,6 +77,9 @@ func ListSelectedFindings(ctx context.Context, cache client.Reader, rule suppres
 func RuleChanged(before, after client.Object) bool {
 	return before.GetGeneration() != after.GetGeneration() || !suppression.CreationTime(before).Equal(suppression.CreationTime(after))
 }
+
+// AfterInitialList skips the events for an informer's initial list. It suits a controller that enqueues all of its objects at startup anyway.
+var AfterInitialList = predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }}
 
 // ListSuppressedFindings returns the cached Findings that a rule suppresses fully or partially. The caller must not modify them.
 func ListSuppressedFindings(ctx context.Context, c client.Reader, rule suppression.Rule) ([]*candorv1alpha1.Finding, error) {
@@ -93,16 +109,21 @@ func ListSuppressedFindings(ctx context.Context, c client.Reader, rule suppressi
 	return findings, nil
 }
 
-// RequestsForNamedRules returns a request for each rule of the given kind in a Finding's evidence. namespace is empty for a cluster-scoped
-// kind.
-func RequestsForNamedRules(f *candorv1alpha1.Finding, kind, namespace string) []reconcile.Request {
-	if f.Spec.Evidence == nil {
-		return nil
+// RequestsForRules returns a request for each rule of the given kind that may suppress a Finding or some of its entries.
+func RequestsForRules(ctx context.Context, cache client.Reader, f *candorv1alpha1.Finding, kind string) []reconcile.Request {
+	query := ruleQuery{kind: kind}
+	if kind == suppression.KindSuppression {
+		query.namespace = f.Namespace
 	}
+	rules, err := query.run(ctx, cache, client.DisableReadYourWritesConsistency)
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list rules", "kind", kind)
+	}
+
 	var requests []reconcile.Request
-	for _, reference := range f.Spec.Evidence.SuppressedBy {
-		if namedKind, name := suppression.ParseReference(reference); namedKind == kind {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
+	for _, r := range rules.Suppressing(f, time.Time{}) { // An expired rule has a count too.
+		if r.Kind == kind { // An exception in RHACS has no resource.
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: r.Namespace, Name: r.Name}})
 		}
 	}
 	return requests

@@ -73,11 +73,8 @@ func (s *step) listApplied(next *candorv1alpha1.Finding, v verdict, matches []su
 		return applied
 	}
 
-	subject := suppression.Subject{Finding: next}
-	for i := range s.Rules {
-		if r := &s.Rules[i]; r.IsActive(s.Now) && r.SelectsWholeFindings() && subject.IsSelectedBy(r) {
-			applied.Add(suppression.VersionOf(r, nil), history.WholeFinding)
-		}
+	for _, r := range s.Rules.CoveringWhole(next, s.Now) {
+		applied.Add(suppression.VersionOf(r, nil), history.WholeFinding)
 	}
 
 	known := history.Keys(nil)

@@ -15,7 +15,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -93,12 +92,7 @@ func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte,
 	inputs.Spec.Source = candorv1alpha1.Source{Provider: in.ID.Provider, Container: in.ID.Container}
 	inputs.Spec.History, inputs.Spec.Tracking.InheritedFrom = nil, ""
 	inputs.Spec.Tracking.Images = firstOrNil(current.Spec.Tracking.Images, 1) // The earlier ones matter only for a report about another image.
-	subject := suppression.Subject{Finding: current}
-	for i := range in.Rules {
-		r := &in.Rules[i]
-		if !r.IsActive(in.Now) || !subject.IsSelectedBy(r) {
-			continue
-		}
+	for _, r := range in.Rules.Selecting(current, in.Report.Entries, in.Now) {
 		selecting := rule{Reference: r.Reference(), Spec: r.Spec, Expiration: r.Expiration.Unix()}
 		if r.Source != nil {
 			selecting.SourceVersion = r.Source.ResourceVersion

@@ -56,8 +56,7 @@ func DigestReason(reference, reason string) string {
 // ReasonsByDigest returns the reasons that the cluster-scoped rules have, or are known to have had.
 func (rules Rules) ReasonsByDigest() map[string]string {
 	reasons := map[string]string{}
-	for i := range rules {
-		r := &rules[i]
+	for r := range rules.All() {
 		add := func(reason string) { reasons[DigestReason(r.Reference(), reason)] = reason }
 
 		switch r.Kind {

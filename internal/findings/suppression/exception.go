@@ -12,7 +12,7 @@ import (
 // exception covers, so these rules select nothing themselves, and have no expiration.
 const KindRHACS = "RHACS"
 
-var exceptionRules = Rules{
+var exceptionRules = []Rule{
 	{Kind: KindRHACS, Name: string(candorv1alpha1.ExceptionDeferral), Spec: &candorv1alpha1.SuppressionSpec{
 		Category: candorv1alpha1.CategoryAcceptedRisk, Reason: "A deferral was approved in RHACS.",
 	}},
@@ -23,7 +23,12 @@ var exceptionRules = Rules{
 
 // RuleOfException returns the rule that stands for an exception, or nil if the exception is empty or unknown.
 func RuleOfException(exception candorv1alpha1.ScannerException) *Rule {
-	return exceptionRules.find(KindRHACS, string(exception))
+	for i := range exceptionRules {
+		if exceptionRules[i].Name == string(exception) {
+			return &exceptionRules[i]
+		}
+	}
+	return nil
 }
 
 // MatchExceptions returns a Match for each entry that has an exception, in the order of the rules.

@@ -11,10 +11,9 @@ import (
 	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
-// matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories whose names start with
-// "PREFIX/". Letter case and spaces around a pattern are ignored.
-func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
-	names := imageNames(image)
+// matchesImage reports whether any of an image's names matches any of the patterns. The pattern "PREFIX/*" matches all names that start
+// with "PREFIX/". Letter case and spaces around a pattern are ignored.
+func matchesImage(patterns, names []string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		pattern = strings.ToLower(strings.TrimSpace(pattern))
 		prefix, isPrefix := strings.CutSuffix(pattern, "*")

@@ -4,7 +4,6 @@
 package suppression
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -129,31 +128,41 @@ func (r *Rule) SelectsWholeFindings() bool {
 }
 
 // Selects reports whether f matches the rule's fingerprint, workload and image selectors. It checks neither the namespace nor the entries.
-func (r *Rule) Selects(f *candorv1alpha1.Finding) bool { return (&Subject{Finding: f}).IsSelectedBy(r) }
+func (r *Rule) Selects(f *candorv1alpha1.Finding) bool { return (&subject{finding: f}).isSelectedBy(r) }
 
-// Subject is a Finding that is compared with many rules. It computes the Finding's fingerprints only once.
-type Subject struct {
-	Finding      *candorv1alpha1.Finding
-	fingerprints []string
+// subject is a Finding that is compared with many rules. It computes the Finding's fingerprints and image names only once.
+type subject struct {
+	finding                  *candorv1alpha1.Finding
+	fingerprints, imageNames []string
 }
 
-func (s *Subject) hasFingerprint(fingerprint string) bool {
+func (s *subject) getFingerprints() []string {
 	if s.fingerprints == nil {
-		s.fingerprints = findings.Fingerprints(s.Finding)
+		s.fingerprints = findings.Fingerprints(s.finding)
 	}
-	return slices.Contains(s.fingerprints, fingerprint)
+	return s.fingerprints
 }
 
-// IsSelectedBy is like Rule.Selects.
-func (s *Subject) IsSelectedBy(r *Rule) bool {
-	f := s.Finding
+func (s *subject) getImageNames() []string {
+	if evidence := s.finding.Spec.Evidence; s.imageNames == nil && evidence != nil {
+		s.imageNames = imageNames(evidence.Artifact)
+	}
+	return s.imageNames
+}
+
+func normalizeFingerprint(fingerprint string) string {
+	return strings.ToLower(strings.TrimSpace(fingerprint))
+}
+
+func (s *subject) isSelectedBy(r *Rule) bool {
+	f := s.finding
 	if slices.Contains(r.IgnoredProviders, f.Spec.Source.Provider) {
 		return false
 	}
 	if r.NamespaceSelector != nil && f.Spec.Source.ClusterScoped { // the resource is not in the namespace that stores f
 		return false
 	}
-	if r.Spec.Fingerprint != "" && !s.hasFingerprint(strings.ToLower(strings.TrimSpace(r.Spec.Fingerprint))) {
+	if r.Spec.Fingerprint != "" && !slices.Contains(s.getFingerprints(), normalizeFingerprint(r.Spec.Fingerprint)) {
 		return false
 	}
 	if w := r.Spec.Workload; w != nil && !slices.ContainsFunc(findings.WorkloadsOf(f), func(workload candorv1alpha1.WorkloadReference) bool {
@@ -161,87 +170,10 @@ func (s *Subject) IsSelectedBy(r *Rule) bool {
 	}) {
 		return false
 	}
-	return len(r.Spec.ImageRepositories) == 0 || f.Spec.Evidence != nil && matchesImage(r.Spec.ImageRepositories, f.Spec.Evidence.Artifact)
+	return len(r.Spec.ImageRepositories) == 0 || matchesImage(r.Spec.ImageRepositories, s.getImageNames())
 }
 
 // AppliesIn reports whether the rule applies in a namespace with the given labels.
 func (r *Rule) AppliesIn(namespace string, namespaceLabels labels.Set) bool {
 	return (r.Namespace == "" || r.Namespace == namespace) && (r.NamespaceSelector == nil || r.NamespaceSelector.Matches(namespaceLabels))
-}
-
-// Resources holds the resources that define rules.
-type Resources struct {
-	Suppressions        []candorv1alpha1.Suppression
-	ClusterSuppressions []candorv1alpha1.ClusterSuppression
-	VEXSources          []candorv1alpha1.VEXSource
-}
-
-// Rules is a list of rules in the order in which a Finding names them: Suppressions come first, then the other kinds.
-type Rules []Rule
-
-// NewRules returns the rules that the resources define, including expired ones. It takes IgnoredProviders from the status of each
-// Suppression, because most users cannot read the ClusterSignalPolicies.
-func NewRules(resources Resources, maxAge time.Duration) Rules {
-	rules := make(Rules, 0, len(resources.Suppressions)+len(resources.ClusterSuppressions)+len(resources.VEXSources))
-	rules = appendRules(rules, resources.Suppressions, maxAge)
-	rules = appendRules(rules, resources.ClusterSuppressions, maxAge)
-	return appendRules(rules, resources.VEXSources, maxAge)
-}
-
-func appendRules[T any, P interface {
-	*T
-	metav1.Object
-}](rules Rules, resources []T, maxAge time.Duration) Rules {
-	start := len(rules)
-	for i := range resources {
-		rule := RuleOf(P(&resources[i]), maxAge)
-		if s, isNamespaced := any(&resources[i]).(*candorv1alpha1.Suppression); isNamespaced {
-			rule.IgnoredProviders = s.Status.IgnoredProviders
-		}
-		rules = append(rules, rule)
-	}
-	slices.SortFunc(rules[start:], func(a, b Rule) int { return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) })
-	return rules
-}
-
-// SetIgnoredProviders replaces the IgnoredProviders of each Suppression. The rules must belong to one namespace.
-func (rules Rules) SetIgnoredProviders(providers []string) {
-	for i := range rules {
-		if rules[i].Kind == KindSuppression {
-			rules[i].IgnoredProviders = providers
-		}
-	}
-}
-
-// NeedLabels reports whether the result of In depends on the labels.
-func (rules Rules) NeedLabels() bool {
-	return slices.ContainsFunc(rules, func(r Rule) bool { return r.NamespaceSelector != nil })
-}
-
-// In returns the rules that apply in a namespace with the given labels.
-func (rules Rules) In(namespace string, namespaceLabels labels.Set) Rules {
-	var selected Rules
-	for i := range rules {
-		if rules[i].AppliesIn(namespace, namespaceLabels) {
-			selected = append(selected, rules[i])
-		}
-	}
-	return selected
-}
-
-// Find returns the rule with the given Reference, or nil. The rules must belong to one namespace. Those for exceptions in
-// RHACS are always found.
-func (rules Rules) Find(reference string) *Rule {
-	kind, name := ParseReference(reference)
-	if kind == KindRHACS {
-		return exceptionRules.find(kind, name)
-	}
-	return rules.find(kind, name)
-}
-
-func (rules Rules) find(kind, name string) *Rule {
-	if i := slices.IndexFunc(rules, func(r Rule) bool { return r.Kind == kind && r.Name == name }); i >= 0 {
-		return &rules[i]
-	}
-	return nil
 }

@@ -25,12 +25,7 @@ const maxNames, maxNameBytes = 32, 5 * 253
 // expire last.
 func ForFinding(rules Rules, f *candorv1alpha1.Finding, now time.Time) *Rule {
 	var last *Rule
-	subject := Subject{Finding: f}
-	for i := range rules {
-		r := &rules[i]
-		if !r.IsActive(now) || !r.SelectsWholeFindings() || !subject.IsSelectedBy(r) {
-			continue
-		}
+	for _, r := range rules.CoveringWhole(f, now) {
 		if last == nil || !last.Expiration.IsZero() && (r.Expiration.IsZero() || r.Expiration.After(last.Expiration)) {
 			last = r
 		}
@@ -55,10 +50,9 @@ func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 func matchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, recorded Recorded, now time.Time) []Match {
 	var matches []Match
 	var sources []*Rule
-	subject := Subject{Finding: f}
-	for i := range rules {
-		switch r := &rules[i]; {
-		case !r.IsActive(now) || r.SelectsWholeFindings() || !subject.IsSelectedBy(r):
+	for _, r := range rules.Selecting(f, entries, now) {
+		switch {
+		case r.SelectsWholeFindings():
 		case r.Source != nil:
 			sources = append(sources, r)
 		default:
@@ -149,10 +143,10 @@ func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings
 // among them, which is zero if none of them expires.
 func StillApply(rules Rules, f *candorv1alpha1.Finding, now time.Time) (bool, time.Time) {
 	var next time.Time
-	subject := Subject{Finding: f}
+	s := subject{finding: f}
 	for _, reference := range f.Spec.Evidence.SuppressedBy {
 		r := rules.Find(reference)
-		if r == nil || !r.IsActive(now) || !subject.IsSelectedBy(r) {
+		if r == nil || !r.IsActive(now) || !s.isSelectedBy(r) {
 			return false, time.Time{}
 		}
 		next = earliest(next, r.Expiration)

@@ -104,7 +104,7 @@ func TestForFinding_LastToExpireApplies(t *testing.T) {
 	}
 	soon, later := &metav1.Time{Time: now.Add(time.Hour)}, &metav1.Time{Time: now.Add(2 * time.Hour)}
 	g := NewWithT(t)
-	g.Expect(ForFinding(nil, f, now)).To(BeNil())
+	g.Expect(ForFinding(Rules{}, f, now)).To(BeNil())
 	g.Expect(ForFinding(rulesOf(byFingerprint("soon", soon), byFingerprint("later", later)), f, now).Name).To(Equal("later"))
 	g.Expect(ForFinding(rulesOf(byFingerprint("never", nil), byFingerprint("later", later)), f, now).Name).To(Equal("never"))
 	g.Expect(ForFinding(rulesOf(byFingerprint("soon", soon)), f, now.Add(time.Hour))).To(BeNil(), "expired")

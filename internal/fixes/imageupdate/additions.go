@@ -76,8 +76,8 @@ func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replac
 			facts = append(facts, v.ID)
 		}
 	}
-	for i := range o.Rules {
-		if rule := &o.Rules[i]; o.canChangeVerdict(rule, c, replacements) {
+	for rule := range o.Rules.All() {
+		if o.canChangeVerdict(rule, c, replacements) {
 			facts = append(facts, encodeSelection(rule))
 		}
 	}
@@ -94,7 +94,7 @@ func (o Outlook) canChangeVerdict(rule *suppression.Rule, c candorv1alpha1.Candi
 	}
 	isConcerned := func(v candorv1alpha1.Vulnerability) bool { return rule.Concerns(v.ID, v.Package) }
 	isSelected := func(r Replacement) bool { return slices.ContainsFunc(o.predictFindings(r), rule.Selects) }
-	return slices.ContainsFunc(replacements, isSelected) && slices.ContainsFunc(listAdditions(c), isConcerned)
+	return slices.ContainsFunc(listAdditions(c), isConcerned) && slices.ContainsFunc(replacements, isSelected)
 }
 
 // encodeSelection omits a rule's reason and expiration, so that a renewal costs no scan.

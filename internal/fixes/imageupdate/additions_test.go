@@ -34,7 +34,7 @@ func TestOnlyARuleForAnAdditionAcceptsItOrOutdatesTheVerdict(t *testing.T) {
 		"another image":        {spec{VulnerabilityIDs: added, ImageRepositories: []string{"db"}}, false, false},
 		"a fingerprint":        {spec{VulnerabilityIDs: added, Fingerprint: "0123"}, false, false},
 	} {
-		g, o := NewWithT(t), Outlook{Rules: suppression.Rules{{Spec: &test.spec, Expiration: time.Unix(2, 0)}}, Now: time.Unix(1, 0)}
+		g, o := NewWithT(t), Outlook{Rules: suppression.RulesOf(suppression.Rule{Spec: &test.spec, Expiration: time.Unix(2, 0)}), Now: time.Unix(1, 0)}
 		g.Expect(o.Accepted(r, report.Entries).Has("N")).To(Equal(test.isAccepted), name)
 		isOutdated := o.AdditionsHash(c, []Replacement{r}) != ""
 		g.Expect(isOutdated).To(Equal(test.isOutdated), name)

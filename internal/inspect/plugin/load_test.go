@@ -151,7 +151,7 @@ func TestUndecodableResourcesAreSkippedAndNamed(t *testing.T) {
 
 	history, missing, err := readHistory(t.Context(), stored.source(""), new(newFinding("web", "HIGH")))
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(history.Rules).To(ConsistOf(HaveField("Name", "good")))
+	g.Expect(slices.Collect(history.Rules.All())).To(ConsistOf(HaveField("Name", "good")))
 	g.Expect(history.OperatingPolicy).To(BeNil())
 	g.Expect(missing).To(ConsistOf(
 		ContainSubstring("spec.expiresAt in Suppression team-a/bad"), ContainSubstring("spec.mode in OperatingPolicy")))

@@ -87,12 +87,9 @@ func matchEntries(rules suppression.Rules, f, scanned *candorv1alpha1.Finding, e
 	for _, m := range suppression.MatchEntries(rules, scanned, entries, at) {
 		matches[m.Entry] = append(matches[m.Entry], m)
 	}
-	// A rule that suppresses the whole Finding applies to each entry. ForFinding returns only one rule, so it gets one at a time.
-	for i := range rules {
-		if rule := suppression.ForFinding(rules[i:i+1], f, at); rule != nil {
-			for entry := range matches {
-				matches[entry] = append(matches[entry], suppression.Match{Entry: entry, Rule: rule})
-			}
+	for _, rule := range rules.CoveringWhole(f, at) {
+		for entry := range matches {
+			matches[entry] = append(matches[entry], suppression.Match{Entry: entry, Rule: rule})
 		}
 	}
 	return matches

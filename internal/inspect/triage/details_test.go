@@ -40,7 +40,7 @@ func TestAnUpgradeOmitsTheUnselectedAndSuppressedPackagesOfAnID(t *testing.T) {
 	} {
 		p := newFilledPlanner(test.rules, scannedWorkload("web", debEntry("A", test.xz, "xz", "1.1"), debEntry("A", test.tar, "tar", "1.1"))...)
 		f := webFinding(scanned(-1, high("A")))
-		f.Spec.Evidence.Suppressed = int32(len(test.rules.Rules))
+		f.Spec.Evidence.Suppressed = int32(len(slices.Collect(test.rules.Rules.All())))
 		selected := listDetailsAt(t, p, time.Time{}, *f)[0].SelectedEntries()
 		NewWithT(t).Expect(selected).To(And(HaveLen(test.want), ContainElement(HaveField("Package", "xz"))), name)
 	}

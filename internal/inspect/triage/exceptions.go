@@ -60,27 +60,27 @@ func NewRuleSet(resources suppression.Resources) RuleSet {
 
 // In returns the rules that are known to apply in a namespace.
 func (s RuleSet) In(namespace string) suppression.Rules {
-	namespaceLabels, isKnown := s.Labels[namespace]
-	return slices.DeleteFunc(s.Rules.In(namespace, namespaceLabels), func(r suppression.Rule) bool {
-		return r.NamespaceSelector != nil && !isKnown
-	})
+	return s.Rules.In(namespace, s.Labels[namespace]).Where(func(r *suppression.Rule) bool { return s.appliesIn(r, namespace) })
 }
 
 func (s RuleSet) creationTime(r *suppression.Rule) time.Time {
 	return s.created[[3]string{r.Kind, r.Namespace, r.Name}]
 }
 
-// inAny returns the rules that apply in some namespaces, or all rules if namespaces is empty. A rule can occur more than once.
+// inAny returns the rules that apply in some namespaces, or all rules if namespaces is empty.
 func (s RuleSet) inAny(namespaces []string) suppression.Rules {
 	if len(namespaces) == 0 {
 		return s.Rules
 	}
 
-	var rules suppression.Rules
-	for _, namespace := range namespaces {
-		rules = append(rules, s.In(namespace)...)
-	}
-	return rules
+	return s.Rules.Where(func(r *suppression.Rule) bool {
+		return slices.ContainsFunc(namespaces, func(namespace string) bool { return s.appliesIn(r, namespace) })
+	})
+}
+
+func (s RuleSet) appliesIn(r *suppression.Rule, namespace string) bool {
+	namespaceLabels, isKnown := s.Labels[namespace]
+	return r.AppliesIn(namespace, namespaceLabels) && (isKnown || r.NamespaceSelector == nil)
 }
 
 // Exception is a row in the output of `kubectl candor suppressions`.
@@ -131,7 +131,6 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 // adds the cluster-scoped rules that the user cannot read but that the findings name, and their exceptions in RHACS. It reads no
 // reports: a rule for single entries counts for a Finding only after the manager has recorded it in evidence.suppressedBy.
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
-	rules := s.inAny(namespaces)
 	exceptions, positions := []Exception{}, map[[3]string]int{}
 	// add creates a rule's row on the first call. Later calls only add to its number of Findings.
 	add := func(e Exception, findings int) {
@@ -142,9 +141,9 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		}
 		exceptions[positions[key]].Findings += findings
 	}
-	for i := range rules {
-		if rules[i].IsActive(now) {
-			add(describeRule(&rules[i]), 0)
+	for r := range s.inAny(namespaces).All() {
+		if r.IsActive(now) {
+			add(describeRule(r), 0)
 		}
 	}
 	byNamespace := map[string]suppression.Rules{}
@@ -156,22 +155,8 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		if _, isKnown := byNamespace[f.Namespace]; !isKnown {
 			byNamespace[f.Namespace] = s.In(f.Namespace)
 		}
-		named := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy
-		for _, r := range byNamespace[f.Namespace] {
-			if !r.IsActive(now) {
-				continue
-			}
-
-			hidesEntries := slices.Contains(named, r.Reference())
-			hidesWholeFinding := r.SelectsWholeFindings() && r.Selects(f)
-			if hidesEntries || hidesWholeFinding {
-				add(Exception{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}, 1)
-			}
-		}
-		for _, reference := range named {
-			if r := byNamespace[f.Namespace].Find(reference); r != nil && r.Kind == suppression.KindRHACS {
-				add(describeRule(r), 1)
-			}
+		for _, r := range byNamespace[f.Namespace].Suppressing(f, now) {
+			add(describeRule(r), 1)
 		}
 		unreadable, _ := listUnreadable(byNamespace[f.Namespace], f)
 		for _, e := range unreadable {
@@ -190,17 +175,15 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 // ListExceptions.
 func (s RuleSet) ListExpired(namespaces []string, start, end, now time.Time) []Exception {
 	var expired []Exception
-	isListed := map[*candorv1alpha1.SuppressionSpec]bool{}
-	for _, rule := range s.inAny(namespaces) {
-		created := s.creationTime(&rule)
+	for rule := range s.inAny(namespaces).All() {
+		created := s.creationTime(rule)
 		// IsActive checks only the expiration. A rule that had already expired when it was created has never applied.
 		wasInForce := rule.IsActive(start) && rule.IsActive(created) && !created.After(end)
-		if !wasInForce || rule.IsActive(now) || isListed[rule.Spec] {
+		if !wasInForce || rule.IsActive(now) {
 			continue
 		}
 
-		isListed[rule.Spec] = true
-		e := describeRule(&rule)
+		e := describeRule(rule)
 		e.CreationTime = created.UTC()
 		expired = append(expired, e)
 	}

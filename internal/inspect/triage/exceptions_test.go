@@ -62,7 +62,7 @@ func TestOnlyACurrentStatusShortensASuppression(t *testing.T) {
 		rule := newRule("long", -9, 9, wholeWorkload)
 		rule.Generation = 2
 		rule.Status = candorv1alpha1.SuppressionStatus{ObservedGeneration: observed, ExpirationTime: new(daysFromNoon(3))}
-		NewWithT(t).Expect(ruleSetOf(rule).Rules[0].Expiration).To(Equal(daysFromNoon(expires).Time))
+		NewWithT(t).Expect(ruleSetOf(rule).Rules.Find(rule.Name).Expiration).To(Equal(daysFromNoon(expires).Time))
 	}
 }
 

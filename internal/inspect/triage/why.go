@@ -240,9 +240,9 @@ func (h *History) suppressedStep(now time.Time) WhyRow {
 	if e := h.Finding.Spec.Evidence; e != nil && e.Suppressed > 0 {
 		step.Reason += fmt.Sprintf(" %d of %d entries are suppressed by: %s.", e.Suppressed, e.Total, strings.Join(e.SuppressedBy, ", "))
 	}
-	for _, r := range h.Rules {
+	for r := range h.Rules.All() {
 		hasExpired := !r.Expiration.IsZero() && r.Expiration.Before(now)
-		if hasExpired && h.isConcernedBy(&r) {
+		if hasExpired && h.isConcernedBy(r) {
 			step.Reason += fmt.Sprintf(" %s %s expired at %s.", r.Kind, r.Name, formatTime(metav1.NewTime(r.Expiration)))
 		}
 	}

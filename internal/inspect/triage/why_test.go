@@ -88,7 +88,7 @@ func TestEachStepHasAReason(t *testing.T) {
 		},
 		"suppressed": {changes: []findingOption{markSuppressed}, step: "Suppressed", result: yes},
 		"after a Suppression expired": {
-			history: History{Rules: suppression.Rules{suppression.RuleOf(expired, 0)}},
+			history: History{Rules: suppression.RulesOf(suppression.RuleOf(expired, 0))},
 			step:    "Suppressed", result: no,
 		},
 		"due":                 {changes: []findingOption{withDeadlineInDays(3)}, step: "Due", result: "in 3d"},
@@ -160,7 +160,7 @@ func TestOnlyAnExpiredSuppressionOfTheFindingsEntriesIsCited(t *testing.T) {
 		expired.Spec.VulnerabilityIDs = []string{id}
 		expired.Spec.ExpiresAt = new(daysFromNoon(-3))
 
-		h := History{Finding: &f, Rules: suppression.Rules{suppression.RuleOf(expired, 0)}}
+		h := History{Finding: &f, Rules: suppression.RulesOf(suppression.RuleOf(expired, 0))}
 		NewWithT(t).Expect(strings.Contains(h.suppressedStep(noon).Reason, "old expired")).To(Equal(isCited), id)
 	}
 }

@@ -338,7 +338,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 // SetupWithManager registers the finding controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
-	ruleChanged := builder.WithPredicates(predicate.Funcs{
+	ruleChanged := builder.WithPredicates(cache.AfterInitialList, predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool { return cache.RuleChanged(e.ObjectOld, e.ObjectNew) },
 	})
 	allFindings := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {

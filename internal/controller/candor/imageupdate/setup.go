@@ -49,9 +49,9 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
-			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
-			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
-			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule)).
+			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule), builder.WithPredicates(cache.AfterInitialList)).
+			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule), builder.WithPredicates(cache.AfterInitialList)).
+			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.judge.updatesForRule), builder.WithPredicates(cache.AfterInitialList)).
 			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
 			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releases.updatesNextTo),
 				builder.WithPredicates(affectsRelease)).

@@ -82,7 +82,7 @@ func (r *Reconciler) ruleReader(ctx context.Context) func(namespace string) (sup
 		rules, err := cache.ListRules(ctx, r.Client, namespace)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "Failed to read the Suppressions for a notification", "Namespace", klog.KRef("", namespace))
-			return nil, false
+			return suppression.Rules{}, false
 		}
 		byNamespace[namespace] = rules
 		return rules, true

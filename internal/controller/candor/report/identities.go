@@ -10,9 +10,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -110,18 +108,9 @@ func (r *Reconciler) identitiesForNamespace(ctx context.Context, namespace clien
 	return r.identitiesIn(ctx, namespace.GetName())
 }
 
-func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candorv1alpha1.OperatingPolicy) []findings.Identity {
-	var ids []findings.Identity
-	for _, list := range []client.ObjectList{&candorv1alpha1.SuppressionList{}, &candorv1alpha1.ClusterSuppressionList{}} {
-		err := r.Client.List(ctx, list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
-		if err = errors.Join(err, meta.EachListItem(list, func(item runtime.Object) error {
-			ids = append(ids, r.identitiesForRule(ctx, item.(client.Object))...)
-			return nil
-		})); err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to list Suppressions")
-		}
-	}
-	return ids
+// identitiesForOperatingPolicy returns the identities of all Findings, because the maximum age can end or renew any rule.
+func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ client.Object) []findings.Identity {
+	return r.identitiesForFindings(ctx, metav1.NamespaceAll)
 }
 
 // identitiesForObject returns the identities that a change to a revision affects. These include the identities of the reports about the

@@ -58,14 +58,12 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 		WatchesRawSource(r.watchOwnerLabel(mgr)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.SignalPolicy{}, r.identitiesForPolicy, generationChanged)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.ClusterSignalPolicy{}, r.identitiesForClusterPolicy, generationChanged)).
-		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, cache.RuleChanged)).
-		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.ClusterSuppression{}, r.identitiesForRule, cache.RuleChanged)).
-		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.VEXSource{}, r.identitiesForRule, vexSourceChanged)).
+		WatchesRawSource(watchRules(mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, cache.RuleChanged)).
+		WatchesRawSource(watchRules(mgr, &candorv1alpha1.ClusterSuppression{}, r.identitiesForRule, cache.RuleChanged)).
+		WatchesRawSource(watchRules(mgr, &candorv1alpha1.VEXSource{}, r.identitiesForRule, vexSourceChanged)).
 		Watches(cache.NamespaceType(), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForNamespace),
 			builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
-		WatchesRawSource(watchKind(mgr, &candorv1alpha1.OperatingPolicy{}, r.identitiesForOperatingPolicy, func(before, after *candorv1alpha1.OperatingPolicy) bool {
-			return suppression.MaxAge(before) != suppression.MaxAge(after)
-		}))
+		WatchesRawSource(watchRules(mgr, &candorv1alpha1.OperatingPolicy{}, r.identitiesForOperatingPolicy, maxAgeChanged))
 	for _, kind := range reader.ObjectKinds {
 		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), reportstore.ObjectType(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForObject), objectChanged))
 	}
@@ -107,6 +105,20 @@ func watchKind[T client.Object](mgr manager.Manager, object T, identities func(c
 	return source.TypedKind(mgr.GetCache(), object, handler.TypedEnqueueRequestsFromMapFunc(identities), predicate.TypedFuncs[T]{
 		UpdateFunc: func(e event.TypedUpdateEvent[T]) bool { return isRelevant(e.ObjectOld, e.ObjectNew) },
 	})
+}
+
+// watchRules is like watchKind, but skips the initial list. A rule affects only existing Findings, which are enqueued at startup anyway.
+func watchRules(
+	mgr manager.Manager, object client.Object, identities func(context.Context, client.Object) []findings.Identity,
+	isRelevant func(before, after client.Object) bool,
+) source.TypedSource[findings.Identity] {
+	return source.TypedKind(mgr.GetCache(), object, handler.TypedEnqueueRequestsFromMapFunc(identities), cache.AfterInitialList, predicate.Funcs{
+		UpdateFunc: func(e event.UpdateEvent) bool { return isRelevant(e.ObjectOld, e.ObjectNew) },
+	})
+}
+
+func maxAgeChanged(before, after client.Object) bool {
+	return suppression.MaxAge(before.(*candorv1alpha1.OperatingPolicy)) != suppression.MaxAge(after.(*candorv1alpha1.OperatingPolicy))
 }
 
 func generationChanged[T client.Object](before, after T) bool {

@@ -12,7 +12,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -52,7 +51,8 @@ func (r *ClusterSuppressionReconciler) SetupWithManager(mgr manager.Manager, opt
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "clustersuppression", &candorv1alpha1.ClusterSuppression{},
 		predicate.AnnotationChangedPredicate{}).
-		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(cache.CountDelay, r.requestsForFinding), specChanged).
+		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(cache.CountDelay, r.requestsForFinding),
+			builder.WithPredicates(cache.AfterInitialList, predicate.GenerationChangedPredicate{})).
 		Watches(&candorv1alpha1.OperatingPolicy{}, all, specChanged).
 		Watches(cache.NamespaceType(), all, builder.WithPredicates(cache.NamespaceRelabeled))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
@@ -60,17 +60,5 @@ func (r *ClusterSuppressionReconciler) SetupWithManager(mgr manager.Manager, opt
 
 // requestsForFinding returns a request for each ClusterSuppression that may match the Finding or any of its entries.
 func (r *ClusterSuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
-	f := o.(*candorv1alpha1.Finding)
-	requests := cache.RequestsForNamedRules(f, suppression.KindClusterSuppression, "")
-	var list candorv1alpha1.ClusterSuppressionList
-	if err := r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to list ClusterSuppressions")
-	}
-	subject := suppression.Subject{Finding: f}
-	for i := range list.Items {
-		if rule := suppression.RuleOf(&list.Items[i], 0); rule.SelectsWholeFindings() && subject.IsSelectedBy(&rule) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Name: rule.Name}})
-		}
-	}
-	return requests
+	return cache.RequestsForRules(ctx, r.Client, o.(*candorv1alpha1.Finding), suppression.KindClusterSuppression)
 }

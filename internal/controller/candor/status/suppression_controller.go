@@ -16,9 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -140,9 +138,8 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 	})
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "suppression", &candorv1alpha1.Suppression{}, predicate.AnnotationChangedPredicate{}).
-		Watches(&candorv1alpha1.Finding{}, handler.EnqueueRequestsFromMapFunc(r.requestsForFinding), builder.WithPredicates(predicate.Funcs{
-			UpdateFunc: func(e event.UpdateEvent) bool { return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() },
-		})).
+		Watches(&candorv1alpha1.Finding{}, handler.EnqueueRequestsFromMapFunc(r.requestsForFinding),
+			builder.WithPredicates(cache.AfterInitialList, predicate.GenerationChangedPredicate{})).
 		Watches(&candorv1alpha1.OperatingPolicy{}, all, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, all, specChanged).
 		Watches(cache.NamespaceType(), inNamespace, builder.WithPredicates(cache.NamespaceRelabeled))
@@ -151,19 +148,5 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 
 // requestsForFinding returns a request for each Suppression that matches the Finding or any of its entries.
 func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
-	f := o.(*candorv1alpha1.Finding)
-	requests := cache.RequestsForNamedRules(f, suppression.KindSuppression, f.Namespace)
-	var list candorv1alpha1.SuppressionList
-	if err := r.Client.List(ctx, &list, client.InNamespace(f.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to list Suppressions")
-	}
-	subject := suppression.Subject{Finding: f}
-	for i := range list.Items {
-		s := &list.Items[i]
-		rule := suppression.RuleOf(s, 0)
-		if rule.SelectsWholeFindings() && (subject.IsSelectedBy(&rule) || s.Status.ExampleFinding == f.Name) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)})
-		}
-	}
-	return requests
+	return cache.RequestsForRules(ctx, r.Client, o.(*candorv1alpha1.Finding), suppression.KindSuppression)
 }

@@ -128,6 +128,10 @@ func (r *Reconciler) updateCounts(ctx context.Context, s *candorv1alpha1.VEXSour
 	if err != nil {
 		return err
 	}
+	rules, err := r.listSources(ctx, s)
+	if err != nil {
+		return err
+	}
 	matched, minimum := sets.New[*candorv1alpha1.VEXStatement](), int32(0)
 	s.Status.Findings = 0
 	for _, f := range findings {
@@ -142,17 +146,8 @@ func (r *Reconciler) updateCounts(ctx context.Context, s *candorv1alpha1.VEXSour
 		if !isReported { // a rescan or a restart must not change the counts
 			minimum = s.Status.Counts.Matched
 		}
-		rules, err := cache.ListRules(ctx, r.Client, f.Namespace)
-		if err != nil {
-			return err
-		}
-		current := rules.Find(rule.Reference())
-		if current == nil {
-			continue
-		}
-		*current = rule // the cache has the previous statements
 		for _, m := range suppression.MatchEntries(rules, f, entries, now) {
-			if m.Rule == current {
+			if m.Rule.Source == s {
 				matched.Insert(m.Statement)
 			}
 		}
@@ -160,6 +155,23 @@ func (r *Reconciler) updateCounts(ctx context.Context, s *candorv1alpha1.VEXSour
 	s.Status.Counts.Matched = max(int32(matched.Len()), minimum)
 	s.Status.Counts.Unmatched = max(0, int32(len(s.Status.Statements))-s.Status.Counts.Matched)
 	return nil
+}
+
+// listSources returns the rules of all VEXSources, which can dispute each other. s replaces its cached version, which has the previous
+// statements.
+func (r *Reconciler) listSources(ctx context.Context, s *candorv1alpha1.VEXSource) (suppression.Rules, error) {
+	var cached candorv1alpha1.VEXSourceList
+	if err := r.Client.List(ctx, &cached, client.UnsafeDisableDeepCopy); err != nil {
+		return suppression.Rules{}, fmt.Errorf("listing VEXSources: %w", err)
+	}
+
+	list := []suppression.Rule{suppression.RuleOf(s, 0)}
+	for i := range cached.Items {
+		if other := &cached.Items[i]; other.Name != s.Name {
+			list = append(list, suppression.RuleOf(other, 0))
+		}
+	}
+	return suppression.RulesOf(list...), nil
 }
 
 // readEntries returns the selected entries in the reports for f. The boolean is false if there is no report.
@@ -181,8 +193,8 @@ func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding)
 // SetupWithManager registers the vexsource controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.readings = lru.NewLRUExpireCacheWithClock(maxVEXReadings, r.Clock)
-	named := lifecycle.EnqueueAfter(cache.CountDelay, func(_ context.Context, o client.Object) []reconcile.Request {
-		return cache.RequestsForNamedRules(o.(*candorv1alpha1.Finding), suppression.KindVEXSource, "")
+	named := lifecycle.EnqueueAfter(cache.CountDelay, func(ctx context.Context, o client.Object) []reconcile.Request {
+		return cache.RequestsForRules(ctx, r.Client, o.(*candorv1alpha1.Finding), suppression.KindVEXSource)
 	})
 	b := lifecycle.BuilderFor(mgr, options, "vexsource", &candorv1alpha1.VEXSource{}).
 		Watches(&candorv1alpha1.Finding{}, named, builder.WithPredicates(predicate.GenerationChangedPredicate{}))
