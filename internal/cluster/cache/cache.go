@@ -18,13 +18,14 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // Indexes on the manager's cache. Each distinct key takes almost 1 KB, so avoid indexes with one key per Finding.
 const (
-	// IndexSuppressedBy indexes Findings by the names in spec.evidence.suppressedBy.
+	// IndexSuppressedBy indexes Findings by the rules that hide some of their entries, and by unnamedRules.
 	IndexSuppressedBy = "suppressedBy"
 	// IndexExplanation indexes Findings by the name of their Explanation.
 	IndexExplanation = "explanation"
@@ -40,6 +41,9 @@ const (
 	// IndexWorkload indexes Findings by the BucketKey of their workload.
 	IndexWorkload = "workload"
 )
+
+// unnamedRules is the key in IndexSuppressedBy for the Findings that lack room to name all of their rules.
+const unnamedRules = "*"
 
 var bucketSeed = maphash.MakeSeed()
 
@@ -64,10 +68,11 @@ func AddIndexes(ctx context.Context, c cache.Cache) error {
 	}
 	for name, keys := range map[string]func(*candorv1alpha1.Finding) []string{
 		IndexSuppressedBy: func(f *candorv1alpha1.Finding) []string {
-			if f.Spec.Evidence == nil {
-				return nil
+			hiding := history.HidingOf(f)
+			if len(hiding.UnattributedIDs) > 0 {
+				return append(hiding.References, unnamedRules)
 			}
-			return f.Spec.Evidence.SuppressedBy
+			return hiding.References
 		},
 		IndexExplanation: func(f *candorv1alpha1.Finding) []string {
 			if f.Status.Explanation == nil {
@@ -158,7 +163,7 @@ func boolIndexKeys(condition bool) []string {
 }
 
 // TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder that contains a
-// hash of the entries. The hash is enough to detect changes. It also drops the IDs and exceptions in the history, and shares equal
+// hash of the entries. The hash is enough to detect changes. It also drops the history's IDs and most of its exceptions, and shares equal
 // content between Findings.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
@@ -168,7 +173,8 @@ func TransformFinding(object any) (any, error) {
 	f.ManagedFields = nil
 	upgrade.Shrink(f.Spec.UpgradePlan)
 	if h := f.Spec.History; h != nil {
-		h.Open, h.Closed, h.Exceptions = nil, nil, nil
+		h.Exceptions = history.ShrinkExceptions(f)
+		h.Open, h.Closed = nil, nil
 	}
 	if f.Spec.Tracking.InstalledPackages != "" {
 		f.Spec.Tracking.InstalledPackages = "-" // without a placeholder, a patch could remove all of spec.tracking

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
@@ -83,11 +84,7 @@ var AfterInitialList = predicate.Funcs{CreateFunc: func(e event.CreateEvent) boo
 
 // ListSuppressedFindings returns the cached Findings that a rule suppresses fully or partially. The caller must not modify them.
 func ListSuppressedFindings(ctx context.Context, c client.Reader, rule suppression.Rule) ([]*candorv1alpha1.Finding, error) {
-	options := []client.ListOption{client.DisableReadYourWritesConsistency}
-	if !rule.SelectsWholeFindings() {
-		options = append(options, client.MatchingFields{IndexSuppressedBy: rule.Reference()})
-	}
-	candidates, err := ListFindings(ctx, c, rule.Namespace, options...)
+	candidates, err := listCandidates(ctx, c, &rule)
 	if err != nil {
 		return nil, err
 	}
@@ -109,6 +106,26 @@ func ListSuppressedFindings(ctx context.Context, c client.Reader, rule suppressi
 	return findings, nil
 }
 
+// listCandidates returns the Findings that a rule suppresses if it selects them.
+func listCandidates(ctx context.Context, c client.Reader, rule *suppression.Rule) ([]*candorv1alpha1.Finding, error) {
+	noWait := client.DisableReadYourWritesConsistency
+	if rule.SelectsWholeFindings() {
+		return ListFindings(ctx, c, rule.Namespace, noWait)
+	}
+
+	naming, err := ListFindings(ctx, c, rule.Namespace, noWait, client.MatchingFields{IndexSuppressedBy: rule.Reference()})
+	if err != nil {
+		return nil, err
+	}
+	full, err := ListFindings(ctx, c, rule.Namespace, noWait, client.MatchingFields{IndexSuppressedBy: unnamedRules})
+	for _, f := range full {
+		if hiding := history.HidingOf(f); !slices.Contains(hiding.References, rule.Reference()) && hiding.MayBelongTo(rule) {
+			naming = append(naming, f)
+		}
+	}
+	return naming, err
+}
+
 // RequestsForRules returns a request for each rule of the given kind that may suppress a Finding or some of its entries.
 func RequestsForRules(ctx context.Context, cache client.Reader, f *candorv1alpha1.Finding, kind string) []reconcile.Request {
 	query := ruleQuery{kind: kind}
@@ -121,7 +138,7 @@ func RequestsForRules(ctx context.Context, cache client.Reader, f *candorv1alpha
 	}
 
 	var requests []reconcile.Request
-	for _, r := range rules.Suppressing(f, time.Time{}) { // An expired rule has a count too.
+	for _, r := range history.ListSuppressing(rules, f, time.Time{}) { // An expired rule has a count too.
 		if r.Kind == kind { // An exception in RHACS has no resource.
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: r.Namespace, Name: r.Name}})
 		}

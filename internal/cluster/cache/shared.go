@@ -6,6 +6,7 @@ package cache
 import (
 	"reflect"
 	"runtime"
+	"slices"
 	"sync"
 	"weak"
 
@@ -14,9 +15,10 @@ import (
 
 // findingContent holds the parts of a cached Finding that are usually the same for all workloads that run an image.
 type findingContent struct {
-	evidence candorv1alpha1.Evidence
-	plan     candorv1alpha1.UpgradePlan
-	summary  string
+	evidence   candorv1alpha1.Evidence
+	plan       candorv1alpha1.UpgradePlan
+	summary    string
+	exceptions []candorv1alpha1.AppliedException
 }
 
 type findingContentKey struct{ evidence, image, container string }
@@ -34,6 +36,9 @@ func shareContent(f *candorv1alpha1.Finding) {
 	if f.Spec.UpgradePlan != nil {
 		content.plan = *f.Spec.UpgradePlan
 	}
+	if f.Spec.History != nil {
+		content.exceptions = f.Spec.History.Exceptions
+	}
 	key := findingContentKey{content.evidence.Digest, content.evidence.Artifact.Digest, f.Spec.Source.Container}
 	var shared *findingContent
 	if pointer, exists := sharedContents.Load(key); exists {
@@ -48,6 +53,9 @@ func shareContent(f *candorv1alpha1.Finding) {
 	f.Spec.Evidence = &shared.evidence
 	if f.Spec.UpgradePlan != nil {
 		f.Spec.UpgradePlan = &shared.plan
+	}
+	if len(content.exceptions) > 0 && slices.Equal(content.exceptions, shared.exceptions) {
+		f.Spec.History.Exceptions = shared.exceptions
 	}
 	if f.Spec.Summary == shared.summary {
 		f.Spec.Summary = shared.summary

@@ -60,7 +60,7 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 		return false
 	case in.Report.Content == findings.Content{} || in.isExpired() || in.isScanOutdated() || in.IsOver(in.Now):
 		return false
-	case current.Spec.History == nil || history.IsInFuture(current.Spec.History, in.Now):
+	case current.Spec.History == nil || history.IsInFuture(current.Spec.History, in.Now) || history.IsInGap(current.Spec.History.PolicyGaps):
 		return false
 	default:
 		return current.Spec.Source == findings.SourceOf(in.Type, in.ID, *in.Report) &&
@@ -85,9 +85,10 @@ func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte,
 		Rules                []rule
 		Spec                 candorv1alpha1.FindingSpec
 		HistoryDigest        string
+		ExceptionsDigest     string
 	}{
 		in.Report.Content, in.Report.Artifact, in.Report.EndOfLifeOS, in.Report.Summary, in.Report.OSFamily, in.Report.OSMajor, in.Report.CheckSet,
-		in.Filter, nil, current.Spec, current.Spec.History.Digest,
+		in.Filter, nil, current.Spec, current.Spec.History.Digest, current.Spec.History.ExceptionsDigest,
 	}
 	inputs.Spec.Source = candorv1alpha1.Source{Provider: in.ID.Provider, Container: in.ID.Container}
 	inputs.Spec.History, inputs.Spec.Tracking.InheritedFrom = nil, ""

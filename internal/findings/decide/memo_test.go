@@ -13,11 +13,12 @@ import (
 
 func TestTheMemoHidesNoChange(t *testing.T) {
 	for name, change := range map[string]func(*fakeCluster){
-		"an edited label":    func(c *fakeCluster) { c.finding.Labels[candorv1alpha1.LabelState] = "edited" },
-		"an edited severity": func(c *fakeCluster) { c.finding.Spec.Severity = "LOW" },
-		"an edited entry":    func(c *fakeCluster) { c.finding.Spec.Evidence.Top[0].ID = "CVE-0" },
-		"a corrected clock":  func(c *fakeCluster) { c.now = start.Add(-day) },
-		"a new exploit":      func(c *fakeCluster) { c.exploits = catalogOf(t, accepted) },
+		"an edited label":                  func(c *fakeCluster) { c.finding.Labels[candorv1alpha1.LabelState] = "edited" },
+		"an edited severity":               func(c *fakeCluster) { c.finding.Spec.Severity = "LOW" },
+		"an edited entry":                  func(c *fakeCluster) { c.finding.Spec.Evidence.Top[0].ID = "CVE-0" },
+		"a corrected clock":                func(c *fakeCluster) { c.now = start.Add(-day) },
+		"an outdated record of exceptions": func(c *fakeCluster) { c.finding.Spec.History.ExceptionsDigest = "outdated" },
+		"a new exploit":                    func(c *fakeCluster) { c.exploits = catalogOf(t, accepted) },
 	} {
 		g := NewWithT(t)
 		c := newRunningSet(t, accepted)

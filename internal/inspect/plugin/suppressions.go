@@ -27,8 +27,9 @@ func (o *options) newSuppressionsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the Suppressions in force", Args: allowTarget,
 		ValidArgsFunction: o.completeFinding,
-		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
-number of open Findings that each one covers, and the exploited IDs it hides.
+		Long: `List the Suppressions, ClusterSuppressions and VEXSources, with the number of
+open Findings that each one covers, and the exploited IDs it hides. If one has
+no effect, the column STATUS shows why, and a warning gives the remedy.
 
 If you name a Finding, the command lists its suppressed vulnerabilities instead,
 each with its source and reason.`,
@@ -74,29 +75,54 @@ func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Ex
 			if hasUnreadable {
 				defer cmd.PrintErrln(unreadable)
 			}
+			defer printWarnings(cmd, "", listRemedies(exceptions))
 			return printExceptions(cmd.OutOrStdout(), exceptions)
 		},
 	}
 }
 
+// listRemedies returns each message once, with the rules that have it.
+func listRemedies(exceptions []triage.Exception) []string {
+	names := map[string][]string{}
+	for _, e := range exceptions {
+		if e.Message != "" {
+			names[e.Message] = append(names[e.Message], e.Kind+"/"+e.Name)
+		}
+	}
+
+	var remedies []string
+	for message, rules := range names {
+		remedies = append(remedies, triage.FormatNames(rules)+": "+message)
+	}
+	slices.Sort(remedies)
+	return remedies
+}
+
 func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 	const unknown = "<unknown>"
-	rows := [][]string{{"NAMESPACE", "SOURCE", "FINDINGS", "EXPLOITED", "EXPIRES", "COVERS", "REASON"}}
+	rows := [][]string{{"NAMESPACE", "SOURCE", "STATUS", "FINDINGS", "EXPLOITED", "EXPIRES", "COVERS", "REASON"}}
+	showsStatus := slices.ContainsFunc(exceptions, triage.Exception.HasNoEffect)
 	for _, e := range exceptions {
-		expires := formatExpiration(e.ExpirationTime, e.EndsWithFix, e.EndsInScanner)
-		if e.Reason == "" {
+		expires := formatExpiration(e.ExpirationTime, e.EndsWithFix, e.EndsWithChange, e.EndsInScanner)
+		if e.HasNoEffect() {
+			expires = "<none>"
+		} else if e.Reason == "" {
 			expires = unknown
+		}
+		status := ""
+		if showsStatus {
+			status = string(e.Status)
 		}
 		covers := make([]string, len(e.Covers))
 		for i, selector := range e.Covers { // a long list of IDs must not hide the other selectors
 			covers[i] = findings.Truncate(selector, maxCellBytes/2)
 		}
 		rows = append(rows, []string{
-			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, strconv.Itoa(e.Findings), triage.FormatNames(e.Exploited), expires,
+			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, status, strconv.Itoa(e.Findings), triage.FormatNames(e.Exploited), expires,
 			cmp.Or(strings.Join(covers, "; "), unknown), findings.Truncate(cmp.Or(e.Reason, unknown), maxCellBytes),
 		})
 	}
-	return printTable(w, withoutEmpty(rows, "EXPLOITED"))
+	return printTable(w, withoutEmpty(withoutEmpty(rows, "STATUS"), "EXPLOITED"))
 }
 
 func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
@@ -131,19 +157,21 @@ func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1
 			exploited = "yes"
 		}
 		rows = append(rows, []string{
-			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime, d.EndsWithFix, d.EndsInScanner),
+			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime, d.EndsWithFix, d.EndsWithChange, d.EndsInScanner),
 			cmp.Or(d.Justification, "<none>"), findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
 		})
 	}
 	return printTable(cmd.OutOrStdout(), withoutEmpty(rows, "EXPLOITED"))
 }
 
-func formatExpiration(t time.Time, endsWithFix, endsInScanner bool) string {
+func formatExpiration(t time.Time, endsWithFix, endsWithChange, endsInScanner bool) string {
 	switch {
 	case !t.IsZero():
 		return t.UTC().Format(time.RFC3339)
 	case endsWithFix:
 		return "on fix"
+	case endsWithChange:
+		return "on change"
 	case endsInScanner:
 		return "see RHACS"
 	default:

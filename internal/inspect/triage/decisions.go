@@ -34,6 +34,8 @@ type Decision struct {
 	IsReasonUnknown bool `json:"-"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
+	// EndsWithChange is true if the rule ends with the next change of its Finding.
+	EndsWithChange bool `json:"-"`
 	// EndsInScanner is true for an exception in RHACS, whose end Candor does not know in advance.
 	EndsInScanner bool `json:"-"`
 }
@@ -67,7 +69,7 @@ func newDecision(e findings.Entry, m suppression.Match) Decision {
 	d := Decision{
 		ID: e.ID, Package: e.Package, Installed: e.Installed, Source: m.Rule.Kind + "/" + m.Rule.Name, IsExploited: e.Exploit != nil,
 		ExpirationTime: m.Rule.Expiration.UTC(), Justification: string(m.Rule.Spec.Justification), Reason: m.Rule.Spec.Reason,
-		EndsWithFix: m.Rule.Spec.UntilFixAvailable, EndsInScanner: m.Rule.Kind == suppression.KindRHACS,
+		EndsWithFix: m.Rule.Spec.UntilFixAvailable, EndsWithChange: m.Rule.Spec.Fingerprint != "", EndsInScanner: m.Rule.Kind == suppression.KindRHACS,
 	}
 	if m.Statement != nil {
 		d.Author, d.Justification, d.Reason = m.Rule.Source.Status.Author, m.Statement.Justification, m.Statement.Reason

@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -29,13 +30,15 @@ type RuleSet struct {
 
 	// created maps the kind, namespace and name of a rule to the time when it was first created.
 	created map[[3]string]time.Time
+	// reported has the same keys as created.
+	reported map[[3]string]reportedStatus
 }
 
 // NewRuleSet returns a RuleSet without labels. It takes expiration times from the status of the resources, because the status reflects
 // the maximum age in the OperatingPolicy, which most users cannot read. A status for an earlier generation is ignored. NewRuleSet
 // modifies the specs in resources.
 func NewRuleSet(resources suppression.Resources) RuleSet {
-	created := map[[3]string]time.Time{}
+	created, reported := map[[3]string]time.Time{}, map[[3]string]reportedStatus{}
 	useStatus := func(generation int64, spec *candorv1alpha1.SuppressionSpec, status candorv1alpha1.SuppressionStatus) {
 		if status.ExpirationTime != nil && status.ObservedGeneration == generation {
 			spec.ExpiresAt = status.ExpirationTime
@@ -44,18 +47,21 @@ func NewRuleSet(resources suppression.Resources) RuleSet {
 	for i := range resources.Suppressions {
 		s := &resources.Suppressions[i]
 		useStatus(s.Generation, &s.Spec, s.Status)
-		created[[3]string{suppression.KindSuppression, s.Namespace, s.Name}] = suppression.CreationTime(s)
+		key := [3]string{suppression.KindSuppression, s.Namespace, s.Name}
+		created[key], reported[key] = suppression.CreationTime(s), newReportedStatus(s.Status.Findings, s.Status.Conditions)
 	}
 	for i := range resources.ClusterSuppressions {
 		s := &resources.ClusterSuppressions[i]
 		useStatus(s.Generation, &s.Spec.SuppressionSpec, s.Status)
-		created[[3]string{suppression.KindClusterSuppression, "", s.Name}] = suppression.CreationTime(s)
+		key := [3]string{suppression.KindClusterSuppression, "", s.Name}
+		created[key], reported[key] = suppression.CreationTime(s), newReportedStatus(s.Status.Findings, s.Status.Conditions)
 	}
 	for i := range resources.VEXSources {
 		s := &resources.VEXSources[i]
-		created[[3]string{suppression.KindVEXSource, "", s.Name}] = s.CreationTimestamp.Time
+		key := [3]string{suppression.KindVEXSource, "", s.Name}
+		created[key], reported[key] = s.CreationTimestamp.Time, newReportedStatus(s.Status.Findings, s.Status.Conditions)
 	}
-	return RuleSet{Rules: suppression.NewRules(resources, 0), Labels: map[string]labels.Set{}, created: created}
+	return RuleSet{Rules: suppression.NewRules(resources, 0), Labels: map[string]labels.Set{}, created: created, reported: reported}
 }
 
 // In returns the rules that are known to apply in a namespace.
@@ -64,7 +70,7 @@ func (s RuleSet) In(namespace string) suppression.Rules {
 }
 
 func (s RuleSet) creationTime(r *suppression.Rule) time.Time {
-	return s.created[[3]string{r.Kind, r.Namespace, r.Name}]
+	return s.created[keyOfRule(r)]
 }
 
 // inAny returns the rules that apply in some namespaces, or all rules if namespaces is empty.
@@ -88,6 +94,9 @@ type Exception struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace,omitempty"`
 	Name      string `json:"name"`
+	// Message has the cause and the remedy if the rule has no effect, or only a part of it.
+	Status  RuleStatus `json:"status"`
+	Message string     `json:"message,omitempty"`
 	// Covers describes the selectors. It is empty if the user cannot read the resource.
 	Covers []string `json:"covers"`
 	// Findings counts the open Findings, among those passed to ListExceptions, that the rule suppresses in whole or in part.
@@ -102,17 +111,22 @@ type Exception struct {
 	Exploited []string `json:"exploited,omitempty"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
+	// EndsWithChange is true if the rule ends with the next change of its Finding.
+	EndsWithChange bool `json:"-"`
 	// EndsInScanner is true for an exception in RHACS, whose end Candor does not know in advance.
 	EndsInScanner bool `json:"-"`
 }
+
+// HasNoEffect reports whether the rule is not in force, although it has not expired.
+func (e Exception) HasNoEffect() bool { return e.Status != "" && e.Status != RuleInForce }
 
 // suppressedMessage matches the message of the Suppressed condition if a ClusterSuppression covers the whole Finding.
 var suppressedMessage = regexp.MustCompile(`^Suppressed by ClusterSuppression/([-.a-z0-9]+)(?: until (\S+))?: (.*)$`)
 
 // listUnreadable returns the cluster-scoped rules that f names as suppressing it, but that are missing from rules because the user cannot
-// read them. f names a rule for single entries in its evidence, and a rule for the whole Finding only in its Suppressed condition.
+// read them. The Suppressed condition names a rule for the whole Finding.
 func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreadable []Exception, coversWholeFinding bool) {
-	for _, reference := range cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy {
+	for _, reference := range history.HidingOf(f).References {
 		if kind, name := suppression.ParseReference(reference); kind != suppression.KindSuppression && rules.Find(reference) == nil {
 			unreadable = append(unreadable, Exception{Kind: kind, Name: name, Covers: []string{}})
 		}
@@ -127,26 +141,30 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 	return append(unreadable, e), true
 }
 
-// ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty, even those that suppress nothing. It
-// adds the cluster-scoped rules that the user cannot read but that the findings name, and their exceptions in RHACS. It reads no
-// reports: a rule for single entries counts for a Finding only after the manager has recorded it in evidence.suppressedBy.
+// ListExceptions returns the VEXSources and the unexpired Suppressions of some namespaces, or of all if namespaces is empty, even those
+// that have no effect. It adds the cluster-scoped rules that the user cannot read but that the findings name, and their exceptions in
+// RHACS. It reads no reports: a rule for single entries counts for a Finding only after the manager has recorded it there.
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
 	exceptions, positions := []Exception{}, map[[3]string]int{}
-	// add creates a rule's row on the first call. Later calls only add to its number of Findings.
-	add := func(e Exception, findings int) {
-		key := [3]string{e.Kind, e.Namespace, e.Name}
+	// rowOf creates a rule's row on the first call. The result is valid until the next call.
+	rowOf := func(key [3]string, describe func() Exception) *Exception {
 		if _, isListed := positions[key]; !isListed {
-			e.CreationTime = s.created[key].UTC()
+			e := describe()
+			e.Status, e.CreationTime = RuleInForce, s.created[key].UTC()
 			positions[key], exceptions = len(exceptions), append(exceptions, e)
 		}
-		exceptions[positions[key]].Findings += findings
+		return &exceptions[positions[key]]
 	}
-	for r := range s.inAny(namespaces).All() {
-		if r.IsActive(now) {
-			add(describeRule(r), 0)
-		}
+	rowOfRule := func(r *suppression.Rule) *Exception {
+		return rowOf(keyOfRule(r), func() Exception { return describeRule(r) })
 	}
-	byNamespace := map[string]suppression.Rules{}
+
+	listed := s.inAny(namespaces).Where(func(r *suppression.Rule) bool { return r.IsActive(now) || r.Source != nil })
+	for r := range listed.All() {
+		rowOfRule(r)
+	}
+
+	byNamespace, hasFinding := map[string]suppression.Rules{}, map[*suppression.Rule]bool{}
 	for i := range findings {
 		f := &findings[i]
 		if !verify.IsOpen(outcomeOf(f)) {
@@ -155,12 +173,20 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		if _, isKnown := byNamespace[f.Namespace]; !isKnown {
 			byNamespace[f.Namespace] = s.In(f.Namespace)
 		}
-		for _, r := range byNamespace[f.Namespace].Suppressing(f, now) {
-			add(describeRule(r), 1)
+		rules := byNamespace[f.Namespace]
+
+		for _, r := range history.ListSuppressing(rules, f, now) {
+			rowOfRule(r).Findings++
 		}
-		unreadable, _ := listUnreadable(byNamespace[f.Namespace], f)
+		for _, r := range listFingerprintRules(rules, f, now) {
+			hasFinding[r] = hasFinding[r] || r.Selects(f)
+			if row, workload := rowOfRule(r), f.Spec.Source.Kind+"/"+f.Spec.Source.Name; !slices.Contains(row.Covers, workload) {
+				row.Covers = slices.Insert(row.Covers, 0, workload)
+			}
+		}
+		unreadable, _ := listUnreadable(rules, f)
 		for _, e := range unreadable {
-			add(e, 1)
+			rowOf([3]string{e.Kind, "", e.Name}, func() Exception { return e }).Findings++
 		}
 		for _, v := range suppressedExploitsOf(f) {
 			if row, isListed := positions[keyOfReference(v.SuppressedBy, f.Namespace)]; isListed {
@@ -168,8 +194,26 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 			}
 		}
 	}
+
+	for r := range listed.All() {
+		row := rowOfRule(r)
+		row.Status, row.Message = judgeRule(r, s.reported[keyOfRule(r)], row.Findings > 0 || hasFinding[r], now)
+	}
 	return exceptions
 }
+
+// listFingerprintRules returns the active rules with a fingerprint that select f, or did so before it changed. A rule can occur twice.
+func listFingerprintRules(rules suppression.Rules, f *candorv1alpha1.Finding, now time.Time) []*suppression.Rule {
+	list := rules.Selecting(f, nil, now)
+	if h := f.Spec.History; h != nil {
+		for i := range h.Exceptions {
+			list = append(list, rules.Find(h.Exceptions[i].Rule))
+		}
+	}
+	return slices.DeleteFunc(list, func(r *suppression.Rule) bool { return r == nil || r.Spec.Fingerprint == "" || !r.IsActive(now) })
+}
+
+func keyOfRule(r *suppression.Rule) [3]string { return [3]string{r.Kind, r.Namespace, r.Name} }
 
 // ListExpired returns the rules that were in force at some time from start to end, and have expired by now. namespaces is as for
 // ListExceptions.
@@ -203,6 +247,7 @@ func describeRule(r *suppression.Rule) Exception {
 	e := Exception{
 		Kind: r.Kind, Namespace: r.Namespace, Name: r.Name, ExpirationTime: r.Expiration.UTC(),
 		Category: r.Spec.Category, Justification: r.Spec.Justification, Reason: r.Spec.Reason, EndsWithFix: r.Spec.UntilFixAvailable,
+		EndsWithChange: r.Spec.Fingerprint != "",
 	}
 	if r.Source != nil {
 		e.Covers = append(e.Covers, findings.FormatCount(len(r.Source.Status.Statements), "statement"))
@@ -229,6 +274,9 @@ func describeRule(r *suppression.Rule) Exception {
 	}
 	if r.Spec.UntilFixAvailable {
 		add("", "until a fix is available")
+	}
+	if e.EndsWithChange {
+		add("", "until the Finding changes")
 	}
 	return e
 }

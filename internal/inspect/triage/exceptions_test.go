@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
@@ -49,6 +50,49 @@ func TestExceptionsCountTheOpenFindingsThatTheyCover(t *testing.T) {
 	))
 	g.Expect(rules.ListExceptions([]string{"team-b"}, nil, noon)).To(ConsistOf(HaveField("Name", "vendor")))
 	g.Expect(ListSuppressedExploits(list)).To(Equal([]string{"A", "B", "C"}))
+}
+
+func TestARuleWithoutEffectIsNotInForce(t *testing.T) {
+	const (
+		failed    = "conditions: [{type: Ready, status: 'False', message: Create the ConfigMap.}]"
+		statement = "statements: [{vulnerabilityIDs: [A]}]"
+	)
+	f := webFinding(withEvidence("suppressedBy: [used]"))
+	f.Spec.History = &candorv1alpha1.History{Exceptions: []candorv1alpha1.AppliedException{{Rule: "outdated"}}}
+	rules := NewRuleSet(fromYAML[suppression.Resources](`suppressions: [
+		{metadata: {name: future}, spec: {vulnerabilityIDs: [Z]}},
+		{metadata: {name: ignored}, spec: {vulnerabilityIDs: [A]}, status: {ignoredProviders: [trivy]}},
+		{metadata: {name: used}, spec: {vulnerabilityIDs: [A]}, status: {ignoredProviders: [rhacs]}},
+		{metadata: {name: current}, spec: {fingerprint: "` + findings.Fingerprints(f)[0] + `"}},
+		{metadata: {name: outdated}, spec: {fingerprint: abc}}
+	], clusterSuppressions: [
+		{metadata: {name: elsewhere}, spec: {fingerprint: abc}, status: {findings: 1}},
+		{metadata: {name: invalid}, spec: {packages: [xz], namespaceSelector: {matchExpressions: [{key: tier, operator: In}]}}}
+	], vexSources: [
+		{metadata: {name: missing}, spec: {imageRepositories: [nginx]}, status: {` + failed + `}},
+		{metadata: {name: grace}, spec: {imageRepositories: [nginx]}, status: {expirationTime: "2999-01-01T00:00:00Z", ` + statement + `, ` + failed + `}},
+		{metadata: {name: lapsed}, spec: {imageRepositories: [nginx]}, status: {expirationTime: "2001-01-01T00:00:00Z", ` + statement + `, ` + failed + `}}
+	]`))
+
+	g := NewWithT(t)
+	byName := map[string]Exception{}
+	for _, e := range rules.ListExceptions(nil, []candorv1alpha1.Finding{*f}, noon) {
+		byName[e.Name] = e
+	}
+	for name, want := range map[string]struct {
+		status RuleStatus
+		remedy string
+	}{
+		"future": {RuleInForce, "^$"}, "current": {RuleInForce, "^$"}, "elsewhere": {RuleInForce, "^$"},
+		"ignored": {RuleIgnored, "ask an administrator"}, "used": {RuleInForce, "for rhacs"}, "outdated": {RuleEnded, "suppress it again"},
+		"invalid": {RuleUnreadable, "namespaceSelector"}, "missing": {RuleUnreadable, "ConfigMap"},
+		"grace": {RuleInForce, "ConfigMap"}, "lapsed": {RuleUnreadable, "ConfigMap"},
+	} {
+		g.Expect(byName[name]).To(And(HaveField("Status", want.status), HaveField("Message", MatchRegexp(want.remedy))), name)
+	}
+	for _, name := range []string{"current", "outdated"} {
+		g.Expect(byName[name].Covers).To(ContainElements("Deployment/web", "until the Finding changes"), name)
+	}
 }
 
 func TestAReadableClusterSuppressionCountsAFindingOnce(t *testing.T) {

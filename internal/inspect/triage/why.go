@@ -238,7 +238,8 @@ func (h *History) suppressedStep(now time.Time) WhyRow {
 		}
 	}
 	if e := h.Finding.Spec.Evidence; e != nil && e.Suppressed > 0 {
-		step.Reason += fmt.Sprintf(" %d of %d entries are suppressed by: %s.", e.Suppressed, e.Total, strings.Join(e.SuppressedBy, ", "))
+		names := strings.Join(history.HidingOf(h.Finding).References, ", ")
+		step.Reason += fmt.Sprintf(" %d of %d entries are suppressed by: %s.", e.Suppressed, e.Total, names)
 	}
 	for r := range h.Rules.All() {
 		hasExpired := !r.Expiration.IsZero() && r.Expiration.Before(now)

@@ -24,11 +24,17 @@ type exceptionRow struct {
 	HiddenURL string
 }
 
+type exceptionsPage struct {
+	paged[exceptionRow]
+
+	InForce, WithoutEffect int
+}
+
 func buildExceptions(_ context.Context, v *view) (any, error) { return v.listExceptions(pageSize), nil }
 
-// listExceptions returns the exceptions in the order in which they expire.
-func (v *view) listExceptions(size int) paged[exceptionRow] {
-	var rows []exceptionRow
+// listExceptions returns the exceptions that have no effect, and then the others in the order in which they expire.
+func (v *view) listExceptions(size int) exceptionsPage {
+	var rows, withoutEffect []exceptionRow
 	for _, x := range v.indexes {
 		exceptions := x.exceptions
 		if v.Namespace != "" || v.Owner != "" {
@@ -38,15 +44,22 @@ func (v *view) listExceptions(size int) paged[exceptionRow] {
 			if v.Owner != "" && e.Findings == 0 { // an exception has no owner of its own
 				continue
 			}
-			if v.matches(append([]string{e.Kind, e.Namespace, e.Name, e.Reason}, e.Covers...)...) {
-				expiresSoon := !e.ExpirationTime.IsZero() && e.ExpirationTime.Sub(v.Now) < expiresSoon
-				rows = append(rows, exceptionRow{Exception: e, Cluster: v.clusterOf(x), ExpiresSoon: expiresSoon})
+			if !v.matches(append([]string{e.Kind, e.Namespace, e.Name, e.Reason}, e.Covers...)...) {
+				continue
+			}
+
+			expiresSoon := !e.ExpirationTime.IsZero() && e.ExpirationTime.Sub(v.Now) < expiresSoon
+			if row := (exceptionRow{Exception: e, Cluster: v.clusterOf(x), ExpiresSoon: expiresSoon}); e.HasNoEffect() {
+				withoutEffect = append(withoutEffect, row)
+			} else {
+				rows = append(rows, row)
 			}
 		}
 	}
 	slices.SortStableFunc(rows, func(a, b exceptionRow) int { return compareDue(a.ExpirationTime, b.ExpirationTime) })
 	suppressed := v.selectDetails(func(d *triage.Detail) bool { return d.Suppressed && d.IsVulnerability && d.IsCurrent() })
-	return paginate(v, rows, size, func(row exceptionRow) exceptionRow { return v.addHidden(row, suppressed) })
+	page := paginate(v, slices.Concat(withoutEffect, rows), size, func(row exceptionRow) exceptionRow { return v.addHidden(row, suppressed) })
+	return exceptionsPage{paged: page, InForce: len(rows), WithoutEffect: len(withoutEffect)}
 }
 
 func (v *view) addHidden(row exceptionRow, suppressed []*triage.Detail) exceptionRow {

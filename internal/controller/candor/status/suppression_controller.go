@@ -7,7 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -52,8 +52,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	if result.Reason == candorv1alpha1.ReasonNoMatch {
 		result.Reason, result.Message = candorv1alpha1.ReasonIgnored, "The Suppression has no effect."
 	}
-	result.Message += fmt.Sprintf(" A ClusterSignalPolicy ignores Suppressions for %s, so ask an administrator for a ClusterSuppression.",
-		strings.Join(ignored, ", "))
+	result.Message += " " + suppression.DescribeIgnored(ignored)
 	return result, nil
 }
 
@@ -101,7 +100,15 @@ func syncSuppression(
 		PollAfter: lifecycle.UntilTime(rule.Expiration, now), Reason: candorv1alpha1.ReasonActive, Retry: annotationErr,
 		Message: fmt.Sprintf("Matches %s%s.", findings.FormatCount(status.Findings, "Finding"), suppression.FormatUntil(rule.Expiration)),
 	}
-	if status.Findings == 0 {
+	switch hasFingerprint := rule.Spec.Fingerprint != ""; {
+	case len(list) > 0 && hasFingerprint:
+		source := slices.MinFunc(list, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) }).Spec.Source
+		result.Message += fmt.Sprintf(" The %s ends when the Finding of %s/%s changes.", rule.Kind, source.Kind, source.Name)
+	case len(list) > 0:
+		// The message is complete.
+	case hasFingerprint && len(cache.ListSelectedFindings(ctx, c, rule)) == 0:
+		result.Reason, result.Message = candorv1alpha1.ReasonNoMatch, suppression.DescribeEnded(rule.Kind)
+	default:
 		scope := "this namespace"
 		if rule.Namespace == "" {
 			scope = "the selected namespaces"
