@@ -56,6 +56,11 @@ type Pod struct {
 
 func (p Pod) isInBackOff() bool { return p.health == crashing || p.health == unpullable }
 
+// isRestarting reports whether a back-off is too young to tell a restart from an outage.
+func (p Pod) isRestarting() bool { return p.isInBackOff() && !p.isLasting }
+
+func (p Pod) mayWork() bool { return !p.isInBackOff() || p.isRestarting() }
+
 // ReadPod returns the image of a container, and the health of its whole Pod. The boolean is false if the Pod has no such container, or has
 // ended for a reason that says nothing about its images, such as an eviction.
 func ReadPod(pod *corev1.Pod, container string, now time.Time) (Pod, bool) {

@@ -4,6 +4,7 @@
 package rollout
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -61,6 +62,15 @@ func Recheck(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer, 
 	default:
 		return 0
 	}
+}
+
+// MaxAge returns how long an Observation is current, given the result of Recheck. A young back-off needs a second reading, because a Pod
+// without a probe changes only when it is about to start or has just crashed.
+func (o *Observation) MaxAge(recheck time.Duration) time.Duration {
+	if slices.ContainsFunc(o.groups, Pod.isRestarting) {
+		return min(cmp.Or(recheck, settleTime), settleTime)
+	}
+	return recheck
 }
 
 // MayChange reports whether a changed Pod of a container's workload can change the record. A restart or a flickering probe cannot.

@@ -56,9 +56,10 @@ func Record(u *candorv1alpha1.ImageUpdate, o *Observation, now time.Time) {
 func recordBaseline(u *candorv1alpha1.ImageUpdate, o *Observation, earlier []Pod, hasNewVersion bool) {
 	name, failing := nameWorkload(o.Container), u.Status.FailingWorkloads
 	isListed := slices.Contains(failing, name)
-	isUnderWay := slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool {
-		return r.Container == o.Container && r.EndTime.IsZero()
-	})
+	isUnderWay := isDeployedTo(u, o.Container, "")
+	if !hasNewVersion { // a later reading can still decide
+		earlier = slices.DeleteFunc(earlier, Pod.isRestarting)
+	}
 
 	switch {
 	case isListed && (o.IsGone || areReady(o.listPods())):
@@ -146,7 +147,7 @@ func advance(r *candorv1alpha1.Rollout, e evidence, now time.Time) {
 	switch {
 	case r.State == candorv1alpha1.RolloutRunning:
 		// One Pod that fails among ready ones, or a short back-off, does not speak against a version that has run.
-		hasOutage := !slices.ContainsFunc(e.pods, func(p Pod) bool { return !p.isInBackOff() || !p.isLasting })
+		hasOutage := !slices.ContainsFunc(e.pods, Pod.mayWork)
 		if hasOutage && isOnTrial(r, now) {
 			fail(r, cause, now)
 		}

@@ -133,6 +133,7 @@ func TestRecord(t *testing.T) {
 		{"the replacement of the only Pod", "StatefulSet", []pods{{works}, {}}, "1.0.1 Running;"},
 		{"an older failure", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {crash}}, "1.0.1 Starting;"},
 		{"an older failure beside the new one", "StatefulSet", []pods{{{oldTag, "crashing", hour}, crash}}, "1.0.1 Starting;"},
+		{"an older restart", "StatefulSet", []pods{{{oldTag, "crashing", time.Second}}, {crash}}, "1.0.1 Failed Crash;"},
 		{"an older failure that had ended", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {old}, {crash}}, "1.0.1 Failed Crash;"},
 		{"an older failure that the version cures", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {works}}, "1.0.1 Running;"},
 		{"one crashing Pod after a success", "Deployment", []pods{{works, works}, {works, crash}}, "1.0.1 Running;"},
@@ -266,6 +267,27 @@ func TestRestartsAndProbesOfTenThousandPodsCauseNoReadingAndNoWrite(t *testing.T
 			Record(u, o, now)
 			g.Expect(u).To(Equal(before))
 			g.Expect(len(o.groups)).To(BeNumerically("<=", 4), "the memory for an Observation must not grow with the Pods")
+		})
+	}
+}
+
+func TestAYoungBackOffCausesASecondReadingAndNoWrite(t *testing.T) {
+	for name, tag := range map[string]string{"before the update": oldTag, "after the update": newTag} {
+		t.Run(name, func(t *testing.T) {
+			g, u := NewWithT(t), newUpdate("staging", "Deployment")
+			Record(u, observe(u, start, podSpec{tag, "ready", time.Hour}), start)
+			before, recheck := u.DeepCopy(), Recheck(u, u.Spec.Containers[0], start)
+
+			young := observe(u, start, podSpec{tag, "crashing", time.Second})
+			Record(u, young, start)
+			g.Expect(u).To(Equal(before))
+			g.Expect(young.MaxAge(recheck)).To(Equal(settleTime))
+
+			now := start.Add(settleTime)
+			lasting := observe(u, now, podSpec{tag, "crashing", settleTime})
+			Record(u, lasting, now)
+			g.Expect(u).NotTo(Equal(before))
+			g.Expect(lasting.MaxAge(recheck)).To(Equal(recheck))
 		})
 	}
 }

@@ -179,13 +179,12 @@ func ApplyRunning(u *candorv1alpha1.ImageUpdate, previous *candorv1alpha1.Rollou
 		_, hasOffer := identify(p, u.Spec.Image, []release{releaseOfCandidate(offer)})
 		return !hasOffer
 	}
-	mayWork := func(p Pod) bool { return !p.isInBackOff() || !p.isLasting }
 
 	for _, o := range elsewhere {
 		switch pods := o.listPods(); {
 		case offer.RolloutResult != nil, slices.ContainsFunc(pods, lacksOffer):
 			// An earlier workload has decided, or this one has other images too.
-		case wasRunning && slices.ContainsFunc(pods, mayWork):
+		case wasRunning && slices.ContainsFunc(pods, Pod.mayWork):
 			offer.RolloutResult = previous
 		case areReady(pods):
 			offer.RolloutResult = &candorv1alpha1.RolloutResult{

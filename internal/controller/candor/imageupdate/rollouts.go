@@ -88,7 +88,7 @@ func (r *podReader) record(ctx context.Context, u *candorv1alpha1.ImageUpdate) t
 		}
 
 		rollout.Record(u, o, now)
-		if interval := rollout.Recheck(u, c, now); interval > 0 {
+		if interval := o.MaxAge(rollout.Recheck(u, c, now)); interval > 0 {
 			next = lifecycle.Earliest(next, lifecycle.UntilTime(o.Time.Add(interval), now))
 		}
 	}
@@ -102,6 +102,7 @@ func (r *podReader) observe(
 	key, retry := observationKey{u.UID, c}, u.Annotations[candorv1alpha1.AnnotationRetry]
 	if cached, isCached := r.observations.Get(key); isCached {
 		last := cached.(reading)
+		maxAge = last.MaxAge(maxAge)
 		isExpired := maxAge > 0 && r.Clock.Since(last.Time) >= maxAge
 		if !isExpired && last.change >= change && last.generation == u.Generation && last.retry == retry {
 			return last.Observation, nil
