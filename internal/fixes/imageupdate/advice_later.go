@@ -129,7 +129,7 @@ func describeRelease(c *candorv1alpha1.Candidate) string {
 
 	switch {
 	case c.Verdict.IsGain():
-		return name + ", which " + DescribeEffect(c)
+		return name + ", which " + describeAdvised(c)
 	case fixesExploitedLibrary(*c):
 		return name + ", which " + describeFixedLibrary(c)
 	case c.Verdict == candorv1alpha1.VerdictUnknown && !IsIncomparableChart(c):

@@ -194,7 +194,7 @@ func findUrgentLeftover(c *candorv1alpha1.Candidate, needs Needs) string {
 func adviseRestartFor(c *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
 	return newAdvice(candorv1alpha1.AdviceRestart, "%s the workloads with kubectl rollout restart: the tag was pushed again, and the new "+
 		"image %s. Unless their imagePullPolicy is Always, pin the digest %s instead.",
-		chooseVerb(c, "Restart", "Decide whether to restart"), DescribeEffect(c), c.Digest)
+		chooseVerb(c, "Restart", "Decide whether to restart"), describeAdvised(c), c.Digest)
 }
 
 // adviseDeployment returns the advice to deploy the build c. owner is nil unless an operator creates the workload.
@@ -209,12 +209,12 @@ func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 		place += ", but if you do not build the image, first check which version it is"
 	}
 	return newAdvice(candorv1alpha1.AdviceDeployBuild, "%s the build %s, which %s. %s.",
-		chooseVerb(c, "Deploy", "Decide whether to deploy"), nameBuild(c), DescribeEffect(c), place)
+		chooseVerb(c, "Deploy", "Decide whether to deploy"), nameBuild(c), describeAdvised(c), place)
 }
 
 // chooseVerb returns ifDoubtful unless c is better without a doubt.
 func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifDoubtful string) string {
-	if IsTradeOff(c) || IsRolledBack(c) || c.Unconfirmed != nil || c.UnsupportedOS {
+	if IsTradeOff(c) || IsRolledBack(c) || HasBadRollout(c) || c.Unconfirmed != nil || c.UnsupportedOS {
 		return ifDoubtful
 	}
 	return ifBetter

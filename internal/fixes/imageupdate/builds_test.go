@@ -130,6 +130,21 @@ func TestAdviceNamesTheNewerBuild(t *testing.T) {
 	}
 }
 
+func TestAdviceSaysThatAVersionHasFailedElsewhere(t *testing.T) {
+	g := NewWithT(t)
+	isWarning := And(HavePrefix("Decide whether to "), ContainSubstring(", but this version has failed in another namespace."))
+
+	for _, tag := range []string{"main", "77c0de1"} {
+		u, needs := withBuild(tag, "", builtAfter(time.Hour))
+		c := &u.Status.Candidates[0]
+		c.RolloutResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.RolloutFailed, OtherNamespace: true}
+		g.Expect(AdviseWithoutOffer(u, Situation{Needs: needs, IsSearched: true}).Message).To(isWarning)
+
+		u.Spec.Image.Tag, c.Tag, c.BeyondScope = "1.0.0", "2.0.0", true
+		g.Expect(AdviseLaterRelease(u, c, "").Message).To(isWarning)
+	}
+}
+
 func TestAdviceForABuildEndsWithTheBuild(t *testing.T) {
 	g := NewWithT(t)
 	u, needs := withBuild("main", "B/HIGH/zlib", nil)

@@ -215,12 +215,6 @@ func isPreferred(c, spare candorv1alpha1.Candidate) bool {
 	return isSound && !isYounger(c, spare) && !isMoreHarmful(&c, &spare)
 }
 
-// HasBadRollout reports whether c has failed in the cluster, or another namespace has taken it back. Such a version saves no other
-// scan, because the user needs an alternative. c can be nil.
-func HasBadRollout(c *candorv1alpha1.Candidate) bool {
-	return c != nil && c.RolloutResult != nil && c.RolloutResult.State != candorv1alpha1.RolloutRunning
-}
-
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. An exploit that remains in c is
 // worth another scan even if it has no fix, because another version may have dropped the package.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {

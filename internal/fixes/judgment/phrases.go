@@ -10,7 +10,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 const (
@@ -88,7 +87,7 @@ func describeBadRollout(r *Row) Phrase {
 	if imageupdate.HasBadRollout(r.Candidate) { // the stored judgment can outlast the result
 		result = r.Candidate.RolloutResult
 	}
-	return Phrase{Before: "Review", After: " before you merge it, because " + rollout.DescribeBadResult(result)}
+	return Phrase{Before: "Review", After: " before you merge it, because " + imageupdate.DescribeBadResult(result)}
 }
 
 func describeEarlierDecline(r *Row) Phrase {

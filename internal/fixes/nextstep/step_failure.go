@@ -81,6 +81,6 @@ func describeRolloutResult(s Step) Sentences {
 	case s.Reason == string(candorv1alpha1.ObjectionRolloutFailed), s.Reason == string(candorv1alpha1.ObjectionTakenBack):
 		return nil
 	default:
-		return say(RoleWarning, own("Review the update"), own(", because "+rollout.DescribeBadResult(c.RolloutResult)+"."))
+		return say(RoleWarning, own("Review the update"), own(", because "+imageupdate.DescribeBadResult(c.RolloutResult)+"."))
 	}
 }

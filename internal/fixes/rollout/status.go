@@ -97,18 +97,3 @@ func DescribeCause(cause candorv1alpha1.FailureCause) string {
 		return "the Pods did not become ready in time"
 	}
 }
-
-// DescribeBadResult returns a clause such as "this version has failed in another namespace". The result can be nil, because a stored
-// judgment can outlast it.
-func DescribeBadResult(result *candorv1alpha1.RolloutResult) string {
-	switch {
-	case result == nil:
-		return "this version has failed or was taken back in the cluster"
-	case result.State == candorv1alpha1.RolloutTakenBack:
-		return "another namespace has reverted this version, or has rolled it back"
-	case result.OtherNamespace:
-		return "this version has failed in another namespace"
-	default:
-		return "this version has failed in this namespace"
-	}
-}
