@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -48,7 +49,8 @@ func (s *step) recordContext(next *candorv1alpha1.Finding, v verdict, matches []
 	}
 
 	// A history from before this record can have suppressed IDs. A rule that was never edited is known for that time too.
-	predatesRecord := previous.Digest != "" && len(previous.Exceptions) == 0
+	isSuppressed := func(g candorv1alpha1.EntryGroup) bool { return g.Suppressed }
+	predatesRecord := len(previous.Exceptions) == 0 && slices.ContainsFunc(previous.Open, isSuppressed)
 	history.RecordExceptions(&whole, applied, at, func(reference string) time.Time {
 		if rule := s.Rules.Find(reference); rule != nil && predatesRecord {
 			return rule.UnchangedSince()
