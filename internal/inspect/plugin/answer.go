@@ -31,6 +31,8 @@ type question[T any] struct {
 	needsWorkloads bool
 	// keep, if set, reduces the entries of each report to those that ask needs.
 	keep func(*load.Snapshot) entryFilter
+	// fill, if set, reads the workloads and the reports in place of the default, and describes those that are missing.
+	fill func(context.Context, *cluster, *lister, *triage.Search) []string
 	// ask computes the result for one cluster. It is called concurrently.
 	ask func(context.Context, *cluster) (T, error)
 	// print writes the results of the clusters that could be read.
@@ -60,6 +62,8 @@ type cluster struct {
 	*load.Snapshot
 	reports *load.Reports
 	source  *source
+	// installed is set only by cve --installed.
+	installed *installedSearch
 	// name is empty if there is only one cluster.
 	name string
 	// warnings lists the reasons why the result may be incomplete.
@@ -150,6 +154,9 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 	}
 	c := &cluster{Snapshot: snapshot, source: s, name: name}
 	c.reports, err = snapshot.NewReports(ctx, func(search *triage.Search) []string {
+		if q.fill != nil {
+			return q.fill(ctx, c, l, search)
+		}
 		if q.keep != nil {
 			search.Keep = q.keep(snapshot)
 		}

@@ -28,12 +28,11 @@ import (
 const maxExportBytes = 64 << 30
 
 // fetchReports adds the reports of RHACS in some namespaces to a Search, if a policy selects them and the user has set roxctl's variables.
-// After a failure it adds none, and returns the cause.
-func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *triage.Search) []string {
+// After a failure it adds none, and returns the cause. visit, if set, gets each report as it arrives.
+func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *triage.Search, visit func(*unstructured.Unstructured)) []string {
 	reportType := rhacs.Vulnerabilities()
-	isConfigured := readVariable("ROX_ENDPOINT") != "" || readVariable("ROX_API_TOKEN") != "" || readVariable("ROX_API_TOKEN_FILE") != ""
 	switch {
-	case !search.Scanners.Uses(reportType.Provider), !isConfigured:
+	case !search.Scanners.Uses(reportType.Provider), !isCentralConfigured():
 		return nil
 	case s.isOneOfSeveral:
 		search.Scanners.FailFetch()
@@ -42,10 +41,14 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 
 	var reports []triage.Part
 	err := s.exportFromCentral(ctx, scope, func(object *unstructured.Unstructured) {
-		if scope.Allows(object.GetNamespace()) {
-			report := triage.NewReportPart(reportType, object)
-			triage.ShareEntries(report)
-			reports = append(reports, report)
+		if !scope.Allows(object.GetNamespace()) {
+			return
+		}
+		report := triage.NewReportPart(reportType, object)
+		triage.ShareEntries(report)
+		reports = append(reports, report)
+		if visit != nil {
+			visit(object)
 		}
 	})
 	if err != nil {
@@ -54,6 +57,10 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 	}
 	search.AddFetched(reportType, reports)
 	return nil
+}
+
+func isCentralConfigured() bool {
+	return readVariable("ROX_ENDPOINT") != "" || readVariable("ROX_API_TOKEN") != "" || readVariable("ROX_API_TOKEN_FILE") != ""
 }
 
 // findUID implements findings.FindUIDFunc.

@@ -34,7 +34,7 @@ const maxDescribed = 5
 
 func (o *options) newCVECommand() *cobra.Command {
 	var contexts []string
-	var usesExitCode bool
+	var usesExitCode, searchesInstalled bool
 	cmd := &cobra.Command{
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
 		Short: "Search for a vulnerability, a package, an image or a workload",
@@ -49,9 +49,11 @@ that a workload runs, the command also searches the workload's Finding.
   a whole ID and the words next to it: "CVE-2024-3094 xz" finds either.
 - You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
   deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
-- The search does not find titles such as Log4Shell, packages that have no
-  vulnerabilities, or a CVE that is reported only under its GHSA ID. For
-  Kubernetes itself, it covers only Findings.
+- The search does not find titles such as Log4Shell, or a CVE that is reported
+  only under its GHSA ID. For Kubernetes itself, it covers only Findings.
+- To find a package that has no known vulnerability, add --installed. The
+  command then searches Trivy Operator's SbomReports or the components in RHACS
+  for the digests that run, and one word of each argument must name a package.
 
 The output starts with the pull requests and updates that a scan has proven to
 remove a match. The UPDATE column then has each container's new version, or
@@ -72,6 +74,7 @@ may be missing from the result. The causes are:
   command skips.
 - A searched ID was found in an image that awaits its rescan in another
   workload, or has left a report without a fix in the last 7 days.
+- With --installed, a container's image has no list of packages.
 - A report is invalid, or a workload without pods has no report.
 - A Finding is stale, or lists only some of its entries.
 - You do not have permission to list a kind of resource.
@@ -80,32 +83,18 @@ Errors have the exit code 1. They include a malformed CVE ID that matches
 nothing, and a failure to list pods or workloads for another cause than a
 missing permission.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor cve 'log4j 2.14' -A\n" +
+			"  kubectl candor cve --installed xz@5.6.0 -A\n" +
 			"  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			text := strings.Join(args, ",")
-			query := triage.ParseQuery(text).WithIDsAsAlternatives() // scripts pass lists such as 'CVE-2024-3094 xz'
-			if query.IsEmpty() {
-				return errors.New("the search is empty: specify an ID such as CVE-2024-3094, a package, an image or a workload")
+			run := o.searchVulnerabilities
+			if searchesInstalled {
+				run = o.searchInstalled
 			}
-			sources, err := o.newSources(contexts)
-			if err != nil {
-				return err
-			}
-			var result searchResult
-			g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
-				result = mergeSearches(parts)
-				if id := triage.FindMistypedCVE(text, result.listIDs()); id != "" {
-					return fmt.Errorf("%s is not a CVE ID; check that it has a year and at least four more digits, as in CVE-2024-3094", id)
-				}
-				if result.searched == 0 && len(g.listSearchGaps()) == 0 {
-					g.add([]string{"There is no report or Finding to search."})
-				}
-				return o.printSearch(cmd, result, text, query, g)
-			}))
+			matches, g, err := run(cmd, strings.Join(args, ","), contexts)
 			switch {
 			case err != nil || !usesExitCode:
 				return err
-			case len(result.items) > 0:
+			case matches > 0:
 				return exitFound
 			case len(g.listSearchGaps()) > 0:
 				return exitIncomplete
@@ -116,10 +105,36 @@ missing permission.`,
 	}
 	cmd.Flags().BoolVar(&usesExitCode, "exit-code", false,
 		"Exit with 2 if there is a match, with 3 if there is none but the search is incomplete, and otherwise with 0")
+	cmd.Flags().BoolVar(&searchesInstalled, "installed", false,
+		"Search all packages of the running containers, with or without a known vulnerability")
 	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to search several clusters.")
 	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
+}
+
+// searchVulnerabilities runs the cve command without --installed, and returns the number of matches.
+func (o *options) searchVulnerabilities(cmd *cobra.Command, text string, contexts []string) (matches int, _ *grounds, _ error) {
+	query := triage.ParseQuery(text).WithIDsAsAlternatives() // scripts pass lists such as 'CVE-2024-3094 xz'
+	if query.IsEmpty() {
+		return 0, nil, errors.New("the search is empty: specify an ID such as CVE-2024-3094, a package, an image or a workload")
+	}
+	sources, err := o.newSources(contexts)
+	if err != nil {
+		return 0, nil, err
+	}
+	var result searchResult
+	g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
+		result = mergeSearches(parts)
+		if id := triage.FindMistypedCVE(text, result.listIDs()); id != "" {
+			return fmt.Errorf("%s is not a CVE ID; check that it has a year and at least four more digits, as in CVE-2024-3094", id)
+		}
+		if result.searched == 0 && len(g.listSearchGaps()) == 0 {
+			g.add([]string{"There is no report or Finding to search."})
+		}
+		return o.printSearch(cmd, result, text, query, g)
+	}))
+	return len(result.items), g, err
 }
 
 // searchResult is the result of the cve command for one cluster, or for all.
@@ -264,6 +279,9 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
+		if !q.HasOnlyIDs() {
+			printLine(cmd.ErrOrStderr(), "To search all installed packages, add --installed.")
+		}
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
 	printRemedies(w, r, total.Containers, g.scopeFlags(cmd), o.clock.Now())

@@ -75,7 +75,7 @@ func (s *source) ReadReports(ctx context.Context, snapshot *load.Snapshot, searc
 
 // readAllReports adds the workloads and the reports of all scanners to a Search, and describes those that are missing.
 func (s *source) readAllReports(ctx context.Context, l *lister, search *triage.Search) []string {
-	return append(s.fetchReports(ctx, l.scope, search), l.reader().ReadReports(ctx, search)...)
+	return append(s.fetchReports(ctx, l.scope, search, nil), l.reader().ReadReports(ctx, search)...)
 }
 
 // listValid returns the resources of a kind that can be decoded.

@@ -17,6 +17,7 @@
 //	images           ListImages                            images.go, details.go
 //	updates          ListUpdates, ListCompletedUpdates     update_rows.go, updates_completed.go
 //	cve              ParseQuery, Search.Run, Remedies      query.go, search*.go, remedies.go
+//	  --installed    ParsePackageQuery, PackageSearch      installed*.go, sbom.go
 //	coverage         Search.Basis                          basis.go, stall.go
 //	suppressions     RuleSet.ListExceptions                exceptions.go
 //	  for a Finding  Planner.ListDecisions                 decisions.go

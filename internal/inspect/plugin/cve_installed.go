@@ -1,0 +1,215 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/inspect/triage"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
+)
+
+// sbomReports is not among the kinds of package load, because a visitor of a page must not cause a list of hundreds of megabytes.
+var sbomReports = func() *load.Kind {
+	version := trivy.Vulnerabilities().Kind.GroupVersion()
+	kind := version.WithKind("SbomReport")
+	return &load.Kind{
+		GroupVersionKind: kind, Resource: version.WithResource("sbomreports"),
+		Decode:  listwatch.Unstructured(kind, triage.SBOMFields, triage.KeepSBOMAsJSON),
+		Convert: func(u *unstructured.Unstructured) (any, error) { return triage.ReadSBOM(u) },
+	}
+}()
+
+// Remedies for a container that is scanned, but has no list of packages.
+const (
+	remedySBOMsOff = "There is no SbomReport. Check that Trivy Operator has the Helm value operator.sbomGenerationEnabled=true. " +
+		"If you change it, delete the VulnerabilityReports to start new scans."
+	remedyNoSBOM = "Trivy Operator writes no SbomReport for an image that lacks a package database or has too many packages. " +
+		"List them with: trivy image --format=cyclonedx IMAGE"
+	remedyNoComponents = "RHACS lists no packages for the running image. Check the image's scan in Central."
+)
+
+// installedSearch is the state of cve --installed for one cluster.
+type installedSearch struct {
+	*triage.PackageSearch
+	// remedy is for the scanned containers without a list of packages. It is empty if a warning about the cluster has the cause.
+	remedy string
+}
+
+// searchInstalled runs cve --installed, and returns the number of matches.
+func (o *options) searchInstalled(cmd *cobra.Command, text string, contexts []string) (matches int, _ *grounds, _ error) {
+	query, err := triage.ParsePackageQuery(text)
+	if err != nil {
+		return 0, nil, err
+	}
+	sources, err := o.newSources(contexts)
+	if err != nil {
+		return 0, nil, err
+	}
+
+	g, err := answer(cmd, sources, newInstalledQuestion(query, func(parts [][]triage.Installation, g *grounds) error {
+		items := slices.Concat(parts...)
+		matches = len(items)
+		g.add(g.basis.DescribeUnlisted())
+		return o.printInstalled(cmd, items, text, g)
+	}))
+	return matches, g, err
+}
+
+func newInstalledQuestion(query triage.PackageQuery, printResults func([][]triage.Installation, *grounds) error) question[[]triage.Installation] {
+	return question[[]triage.Installation]{
+		needsWorkloads: true, print: printResults,
+		fill: func(ctx context.Context, c *cluster, l *lister, search *triage.Search) []string {
+			c.installed = &installedSearch{PackageSearch: triage.NewPackageSearch(query)}
+			return c.installed.read(ctx, c.source, l, search)
+		},
+		ask: func(ctx context.Context, c *cluster) ([]triage.Installation, error) {
+			items, basis, err := c.installed.Run(ctx, c.reports.Planner.Search, c.reports.Basis, c.installed.remedy)
+			for i := range items {
+				items[i].Cluster = c.name
+			}
+
+			// The search needs no Findings, so it is complete even without Candor.
+			c.reports.Basis, c.warnings = basis, load.SelectGaps(c.reports.Gaps, load.TopicReports, load.TopicFindings)
+			return items, err
+		},
+	}
+}
+
+// read adds the lists of packages to i, and the workloads and the scanners' reports to search. It describes those that are missing.
+func (i *installedSearch) read(ctx context.Context, s *source, l *lister, search *triage.Search) []string {
+	search.Keep = func([]findings.Entry) []findings.Entry { return nil } // the reports only explain why a list is missing
+
+	warnings := s.fetchReports(ctx, l.scope, search, func(report *unstructured.Unstructured) {
+		i.Add(triage.NewPackageList(rhacs.ListPackages(report)))
+	})
+	switch {
+	case !search.Scanners.Uses(rhacs.Vulnerabilities().Provider):
+	case !isCentralConfigured():
+		warnings = append(warnings, "RHACS keeps its lists of packages in Central. To search them, set ROX_ENDPOINT and ROX_API_TOKEN.")
+	case len(warnings) == 0:
+		i.remedy = remedyNoComponents
+	}
+
+	if !search.Scanners.UsesOnlyOthers(trivy.Vulnerabilities().Provider) {
+		warnings = append(warnings, i.readSBOMs(ctx, l)...)
+	}
+
+	reader := l.reader()
+	reader.Cluster = scannerLister{l}
+	return append(warnings, reader.ReadReports(ctx, search)...)
+}
+
+// readSBOMs searches each SbomReport as it arrives, and describes those that are missing.
+func (i *installedSearch) readSBOMs(ctx context.Context, l *lister) []string {
+	var invalid []error
+	remedy := remedySBOMsOff
+	listing := l.List(ctx, sbomReports, func(item load.Item) {
+		remedy = remedyNoSBOM
+		if err, isInvalid := item.Value.(error); isInvalid {
+			invalid = append(invalid, err)
+			return
+		}
+		i.Add(item.Value.(triage.PackageList))
+	})
+
+	switch {
+	case listing.State == load.NotInstalled:
+		return []string{fmt.Sprintf("The %s CRD is not installed. Install Trivy Operator with its CRDs, or select another cluster.", sbomReports)}
+	case listing.State == load.Failed:
+		return []string{fmt.Sprintf("Listing %s failed: %v.", sbomReports, listing.Err)}
+	case listing.Err != nil:
+		denied := load.Grant{IsEverywhere: l.scope.IsEverywhere, Namespaces: slices.DeleteFunc(slices.Clone(l.scope.Namespaces), listing.Grant.Allows)}
+		return []string{fmt.Sprintf(
+			"You do not have permission to list %s in %s. Ask an administrator for it, because the roles view and admin lack it.", sbomReports, denied)}
+	}
+
+	i.remedy = remedy
+	if len(invalid) > 0 {
+		return []string{fmt.Sprintf("Skipped %s: %v.", findings.FormatCount(len(invalid), "invalid report"), invalid[0])}
+	}
+	return nil
+}
+
+// scannerLister omits the reports of tools that list no packages, such as PolicyReports.
+type scannerLister struct{ *lister }
+
+// List implements load.Cluster.
+func (l scannerLister) List(ctx context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
+	if k.Scanner == "" && slices.Contains(load.ReportKinds, k) {
+		return load.Listing{State: load.NotInstalled}
+	}
+	return l.lister.List(ctx, k, visit)
+}
+
+func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation, text string, g *grounds) error {
+	w, gaps := cmd.OutOrStdout(), g.listSearchGaps()
+	owners, containers := countInstallations(items)
+	if o.output != "" {
+		return g.printJSON(w, map[string]any{
+			"items": append([]triage.Installation{}, items...), "complete": len(gaps) == 0, "warnings": gaps, "owners": owners,
+		})
+	}
+
+	g.isSummarized = true
+	defer printLine(cmd.ErrOrStderr(), "%s", g.basis.DescribePackageLists())
+	if len(items) == 0 {
+		verdict := "%s was not found in %s."
+		if len(gaps) > 0 {
+			verdict = "%s cannot be ruled out in %s: the search has no match, but is incomplete."
+		}
+		printLine(cmd.ErrOrStderr(), verdict+" %s", text, g.describePlace(),
+			suggestNextStep(g.sources[0].namespace, "Scanners do not list software that was built from source or bundled."))
+		if isCentralConfigured() {
+			printLine(cmd.ErrOrStderr(), "RHACS has no names of source packages, so also search for the installed name, such as liblzma5 for xz.")
+		}
+		return nil
+	}
+
+	if err := printInstallations(w, items); err != nil {
+		return err
+	}
+	fmt.Fprintln(w)
+	printLine(w, "Found in %s%s.", findings.FormatCount(containers, "container"), describeOwners(owners))
+	if slices.ContainsFunc(items, func(item triage.Installation) bool { return item.Installed == "" }) {
+		printLine(w, "A package whose version is unknown matches every version.")
+	}
+	return nil
+}
+
+// countInstallations returns the number of containers for each known owner, and in total.
+func countInstallations(items []triage.Installation) ([]triage.Share, int) {
+	containers, byOwner := sets.New[[4]string](), map[string]int{}
+	for _, item := range items {
+		container := [4]string{item.Cluster, item.Namespace, item.Workload, item.Container}
+		if item.Owner != "" && !containers.Has(container) {
+			byOwner[item.Owner]++
+		}
+		containers.Insert(container)
+	}
+	return triage.ListShares(byOwner), len(containers)
+}
+
+func printInstallations(w io.Writer, items []triage.Installation) error {
+	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "PACKAGE", "INSTALLED", "SOURCE", "IMAGE", "FILE"}}
+	for _, item := range items {
+		rows = append(rows, []string{
+			withCluster(item.Cluster, item.Namespace), item.Workload, item.Container, item.Owner,
+			item.Package, cmp.Or(item.Installed, unknown), item.Source, item.Image, item.File,
+		})
+	}
+	return printTable(w, withoutEmpty(rows, "OWNER", "SOURCE", "FILE"), "IMAGE", "FILE", "SOURCE", "OWNER", "CONTAINER")
+}

@@ -1,0 +1,284 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/formats/imagename"
+)
+
+// CauseNoPackageList marks a container whose image has no complete PackageList.
+const CauseNoPackageList coverage.Cause = "NoPackageList"
+
+// Installation is a package in one of a workload's containers, whether or not it has a vulnerability.
+type Installation struct {
+	// Cluster is set only if several clusters were searched.
+	Cluster   string `json:"cluster,omitempty"`
+	Namespace string `json:"namespace"`
+	Workload  string `json:"workload"`
+	Owner     string `json:"owner,omitempty"`
+	Container string `json:"container"`
+	Image     string `json:"image"`
+	Digest    string `json:"digest"`
+	Package   string `json:"package"`
+	// Source is the name of the source package, if that is known and differs.
+	Source string `json:"sourcePackage,omitempty"`
+	// Installed is empty if the scanner found no version. The package then matches every version.
+	Installed string `json:"installedVersion,omitempty"`
+	// File is the path of a library, or of the programs that contain it. Several paths are separated by ", ".
+	File string `json:"file,omitempty"`
+}
+
+// PackageList holds all packages that a scanner has found in an image.
+type PackageList struct {
+	digest   string
+	packages []listedPackage
+	// isPartial is true if the scanner may have omitted packages.
+	isPartial bool
+	// findPrograms, if set, returns the files for the ref of each package.
+	findPrograms func() map[string][]string
+}
+
+type listedPackage struct {
+	name, version, source, sourceVersion, file, ref string
+	ecosystem                                       findings.Ecosystem
+}
+
+// NewPackageList returns the PackageList for the packages that some entries name.
+func NewPackageList(digest string, entries []findings.Entry, isComplete bool) PackageList {
+	list := PackageList{digest: digest, isPartial: !isComplete}
+	for i := range entries {
+		e := &entries[i]
+		list.packages = append(list.packages, listedPackage{name: e.Package, version: e.Installed, file: e.File, ecosystem: e.Ecosystem})
+	}
+	return list
+}
+
+// PackageSearch finds the containers that have a package. It keeps only the digests and the possible matches of the PackageLists.
+//
+// A list counts for all containers that run its digest, and for no others. The workload that an SbomReport names proves nothing: the report
+// never expires, outlives the image of its workload, and describes the registry's image even if a node has an older one under that tag.
+type PackageSearch struct {
+	query PackageQuery
+	// candidates holds the possible matches in each digest. They come from all of its lists, so that no list can hide another's package.
+	candidates map[string]sets.Set[listedPackage]
+	// complete holds the digests that have a complete list.
+	complete sets.Set[string]
+}
+
+// NewPackageSearch returns a PackageSearch without lists.
+func NewPackageSearch(q PackageQuery) *PackageSearch {
+	return &PackageSearch{query: q, candidates: map[string]sets.Set[listedPackage]{}, complete: sets.New[string]()}
+}
+
+// Add searches a list. A list without packages shows only that the scanner could not read the image.
+func (s *PackageSearch) Add(list PackageList) {
+	if list.digest == "" || len(list.packages) == 0 {
+		return
+	}
+	if !list.isPartial {
+		s.complete.Insert(list.digest)
+	}
+	if s.candidates[list.digest] == nil {
+		s.candidates[list.digest] = sets.New[listedPackage]()
+	}
+
+	var programs map[string][]string
+	for i := range list.packages {
+		if !s.query.mayMatch(&list.packages[i]) {
+			continue
+		}
+
+		p := list.packages[i]
+		if p.file == "" && !p.ecosystem.IsOS() && list.findPrograms != nil {
+			if programs == nil {
+				programs = list.findPrograms()
+			}
+			p.file = strings.Join(slices.Sorted(slices.Values(programs[p.ref])), ", ")
+		}
+		p.ref = "" // it can differ between the lists of an image
+		s.candidates[list.digest].Insert(p)
+	}
+}
+
+// Run searches the containers of a Basis, whose Pods are in workloads. It returns the sorted matches, and the Basis of this search, in which
+// only a container with a complete list is covered. remedy is the next step for the CauseNoPackageList.
+func (s *PackageSearch) Run(ctx context.Context, workloads *Search, scanned Basis, remedy string) ([]Installation, Basis, error) {
+	images, err := workloads.inventory.listImages(ctx)
+	if err != nil {
+		return nil, Basis{}, err
+	}
+
+	// The search does not depend on Findings, policies or the manager, so the Basis omits their state.
+	basis := Basis{Unknown: scanned.Unknown, Skipped: scanned.Skipped}
+	var found []Installation
+	for _, c := range scanned.Containers {
+		running := images[c.Identity("")]
+		isListed := len(running) > 0
+		for image := range running {
+			// A node can know an image by another digest than the one in the Pod's spec.
+			digest := image.digests[0]
+			if s.candidates[digest] == nil {
+				digest = image.digests[1]
+			}
+			isListed = isListed && s.complete.Has(digest)
+			found = append(found, s.findIn(c, image.name, digest)...)
+		}
+		basis.Containers = append(basis.Containers, withListCoverage(c, isListed, remedy))
+	}
+
+	slices.SortFunc(found, func(a, b Installation) int {
+		return cmp.Or(
+			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Container, b.Container),
+			cmp.Compare(a.Image, b.Image), cmp.Compare(a.Digest, b.Digest),
+			cmp.Compare(a.Package, b.Package), cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.File, b.File))
+	})
+	return slices.Compact(found), basis, nil
+}
+
+func (s *PackageSearch) findIn(c ContainerCoverage, image, digest string) []Installation {
+	var found []Installation
+	for p := range s.candidates[digest] {
+		if !s.query.matches(&p, c.Identity(""), image) {
+			continue
+		}
+
+		match := Installation{
+			Namespace: c.Namespace, Workload: c.Workload(), Owner: c.Owner.Name(), Container: c.Container.Container, Image: image, Digest: digest,
+			Package: untrusted.Clean(p.name), Installed: untrusted.Clean(p.version), File: untrusted.Clean(p.file),
+		}
+		if p.source != p.name {
+			match.Source = untrusted.Clean(p.source)
+		}
+		found = append(found, match)
+	}
+	return found
+}
+
+// withListCoverage replaces what c says about its vulnerability report with the state of its PackageList.
+func withListCoverage(c ContainerCoverage, isListed bool, remedy string) ContainerCoverage {
+	switch {
+	case isListed:
+		c.Cause, c.Remedy = "", ""
+	case c.IsMatchedByTag:
+		c.Cause, c.Remedy = coverage.OtherImage, coverage.OtherImage.Describe()
+	case c.Cause == "", c.Cause == coverage.ReportOutdated, c.Cause == coverage.UnsupportedOS, c.Cause == CauseUnknown:
+		// The other causes also explain a missing list, and have their own remedies.
+		c.Cause, c.Remedy = CauseNoPackageList, remedy
+	}
+	c.IsMatchedByTag = false
+	return c
+}
+
+// podImage is the image of a container in one Pod. Its digests can be empty.
+type podImage struct {
+	name    string
+	digests [2]string
+}
+
+// listImages returns the images of the containers that run or are planned, by identities without a provider. Call it after checkCoverage.
+func (c *inventory) listImages(ctx context.Context) (map[findings.Identity]sets.Set[podImage], error) {
+	var pods []*corev1.Pod
+	for _, resource := range c.listRunning() {
+		if pod := c.pods[resource]; pod != nil {
+			pods = append(pods, pod)
+		}
+	}
+	for i := range c.planned {
+		pods = append(pods, &c.planned[i])
+	}
+
+	images := map[findings.Identity]sets.Set[podImage]{}
+	for _, pod := range pods {
+		workload, err := c.findWorkload(ctx, pod)
+		if err != nil {
+			return nil, err
+		}
+		for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+			id := findings.Identity{Namespace: pod.Namespace, Kind: workload.Kind, Name: workload.Name, Container: spec.Name}
+			image := podImage{name: spec.Image}
+			if copy(image.digests[:], reader.Digests(pod, spec.Name)) == 0 && !reader.HasImage(pod, spec.Name) {
+				image.digests[0] = c.findScannedDigest(id, spec.Image)
+			}
+			if images[id] == nil {
+				images[id] = sets.New[podImage]()
+			}
+			images[id].Insert(image)
+		}
+	}
+	return images, nil
+}
+
+// findWorkload returns the Pod itself if it has no controller or has outlived it.
+func (c *inventory) findWorkload(ctx context.Context, pod *corev1.Pod) (reader.Ref, error) {
+	if controller := reader.ControllerOf(pod); controller != (reader.Ref{}) {
+		workload, exists, err := reader.Reader{Cluster: c}.Resolve(ctx, pod.Namespace, controller)
+		if exists || err != nil {
+			return workload, err
+		}
+	}
+	return reader.Ref{Kind: reader.PodKind, Name: pod.Name}, nil
+}
+
+// findScannedDigest returns the digest that a container's current report has for an image's tag, or an empty string. It is the only
+// evidence about a container that has not started, such as a CronJob's.
+func (c *inventory) findScannedDigest(id findings.Identity, image string) string {
+	_, tag, _ := imagename.Split(image)
+	for _, reportType := range c.types {
+		id.Provider = reportType.Provider
+		view := c.checkedViews[id]
+		if view == nil {
+			continue
+		}
+		for _, report := range view.Reports() {
+			if report.Artifact.Tag == cmp.Or(tag, "latest") {
+				return report.Artifact.Digest
+			}
+		}
+	}
+	return ""
+}
+
+// DescribePackageLists is like String for the Basis of a PackageSearch.
+func (b Basis) DescribePackageLists() string {
+	rest := Basis{Unknown: b.Unknown, Skipped: b.Skipped}
+	if len(b.Containers) == 0 {
+		return rest.String()
+	}
+
+	text := fmt.Sprintf("Searched the packages of %d of %s.", len(b.Containers)-len(b.Unscanned()), findings.FormatCount(len(b.Containers), "container"))
+	if len(b.Unknown)+len(b.Skipped) > 0 {
+		text += " " + rest.String()
+	}
+	return text
+}
+
+// DescribeUnlisted names the containers that a PackageSearch could not search, in one warning for each remedy.
+func (b Basis) DescribeUnlisted() []string {
+	names := map[string][]string{}
+	for _, c := range b.Unscanned() {
+		name := fmt.Sprintf("%s/%s/%s (%s)", c.Cluster, c.Namespace, c.Workload(), c.Container.Container)
+		names[c.Remedy] = append(names[c.Remedy], strings.TrimPrefix(name, "/"))
+	}
+
+	var warnings []string
+	for _, remedy := range slices.Sorted(maps.Keys(names)) {
+		count := findings.FormatCount(len(names[remedy]), "container")
+		warnings = append(warnings, strings.TrimSpace(fmt.Sprintf("The packages of %s are unknown: %s. %s", count, FormatNames(names[remedy]), remedy)))
+	}
+	return warnings
+}
