@@ -315,6 +315,10 @@ bench-ui: kubectl-candor ## Measure the plugin and its pages with 10,000 Finding
 bench-preview: kubectl-candor ## Compare the preview of 10,000 reports with kubectl; needs Linux and kubectl
 	@$(control_plane); PLUGINS='$(CURDIR)/bin/kubectl-candor' go test $(TESTFLAGS) -run '^$$' -bench Preview -benchtime 3x ./internal/inspect/plugin
 
+.PHONY: bench-installed
+bench-installed: kubectl-candor ## Compare cve --installed on 3,000 SbomReports with kubectl; needs Linux and kubectl; takes BENCHFLAGS
+	@$(control_plane); PLUGINS='$(CURDIR)/bin/kubectl-candor' go test $(TESTFLAGS) -run '^$$' -bench Installed -benchtime 1x ./internal/inspect/plugin $(BENCHFLAGS)
+
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
 	$(e2e) -ginkgo.label-filter=docs

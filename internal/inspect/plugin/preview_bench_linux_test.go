@@ -75,13 +75,20 @@ func BenchmarkPreview(b *testing.B) {
 	})
 }
 
-func benchmarkProcess(b *testing.B, program string, args ...string) {
+// benchmarkProcess reports the peak memory and the CPU time of a program, and returns the CPU time of one run.
+func benchmarkProcess(b *testing.B, program string, args ...string) time.Duration {
 	var peakKiB float64
+	var cpu time.Duration
 	for b.Loop() {
 		process := exec.CommandContext(b.Context(), program, args...)
 		process.Env = append(os.Environ(), "GOGC=100") // the default, whatever the build uses
 		NewWithT(b).Expect(process.Run()).To(Succeed())
 		peakKiB = max(peakKiB, float64(process.ProcessState.SysUsage().(*syscall.Rusage).Maxrss))
+		cpu += process.ProcessState.UserTime() + process.ProcessState.SystemTime()
 	}
+
+	cpu /= time.Duration(b.N)
 	b.ReportMetric(peakKiB/1024, "peak-MiB")
+	b.ReportMetric(cpu.Seconds(), "cpu-s/op")
+	return cpu
 }
