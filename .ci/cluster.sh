@@ -97,7 +97,7 @@ load_oauth2_proxy() {
 
 # The cluster installs Trivy Operator without Helm. Add the settings for scans that the chart derives from the documented values.
 install_trivy_operator() (
-  cluster trivy
+  SBOMS=true cluster trivy
   KUBECONFIG=$(cluster kubeconfig)
   export KUBECONFIG
   helm=$(make -s tool-helm)

@@ -69,7 +69,6 @@ install_trivy_operator() {
     --values config/trivy-operator/values.yaml --values - <<END
 excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system,argocd,olm
 trivyOperator: {excludeImages: "$other_images"}
-operator: {sbomGenerationEnabled: false}
 trivy:
   dbRegistry: "$images_for_pods"
   dbRepository: trivy-db
