@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package plugin implements the candor plugin for kubectl. It accesses the cluster with the user's permissions.
 package plugin
 
 import (

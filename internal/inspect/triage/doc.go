@@ -21,7 +21,7 @@
 //	coverage         Search.Basis                          basis.go, stall.go
 //	suppressions     RuleSet.ListExceptions                exceptions.go
 //	  for a Finding  Planner.ListDecisions                 decisions.go
-//	export           ListRecordsAt, Planner.ListAllDetails records.go, details.go, past_decisions.go
+//	export           ListRecordsAt, Planner.ListAllDetails records.go, details.go, recorded_decisions.go
 //	  as OpenVEX     Planner.Assess                        decisions.go
 //	ui, preview      ListActions, Summarize, and the above actions.go, summary.go, vulnerabilities.go
 //

@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package pullrequest opens and closes the pull requests for ImageUpdates.
 package pullrequest
 
 import (
