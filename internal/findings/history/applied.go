@@ -147,13 +147,18 @@ func fitExceptions(list []candorv1alpha1.AppliedException, room int) []candorv1a
 
 // ExceptionsAt returns the exceptions that applied at a time, by the Key of their IDs or by WholeFinding. h can be nil.
 func ExceptionsAt(h *candorv1alpha1.History, at time.Time) map[string][]*candorv1alpha1.AppliedException {
+	return ExceptionsDuring(h, at, at)
+}
+
+// ExceptionsDuring is like ExceptionsAt for any time from start to end.
+func ExceptionsDuring(h *candorv1alpha1.History, start, end time.Time) map[string][]*candorv1alpha1.AppliedException {
 	if h == nil {
 		return nil
 	}
 
 	byKey := map[string][]*candorv1alpha1.AppliedException{}
 	for i := range h.Exceptions {
-		if e := &h.Exceptions[i]; Overlaps(e.TimeSpan, at, at) {
+		if e := &h.Exceptions[i]; Overlaps(e.TimeSpan, start, end) {
 			for _, key := range SplitIDs(e.IDs) {
 				byKey[key] = append(byKey[key], e)
 			}

@@ -155,7 +155,7 @@ func listAnswers(t *testing.T, s *storedResources) map[string]string {
 		"search?q=" + latestID, "vulnerability?id=" + latestID, "finding?name=team-a/app-0", "vulnerabilities.csv", "report.html", "updates",
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
-		pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon, MaxRows: 1000})
+		pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon})
 		answers["/"+path] = w.Body.String()
 	}
 	return answers
@@ -265,7 +265,7 @@ func TestAnEmptyAnswerNamesItsFilter(t *testing.T) {
 	} {
 		for _, path := range []string{"", "findings", "vulnerabilities.csv"} {
 			w := httptest.NewRecorder()
-			pages.Serve(w, httptest.NewRequest("GET", "/"+path+"?"+query, nil), path, ui.Visit{Time: noon, MaxRows: 1000})
+			pages.Serve(w, httptest.NewRequest("GET", "/"+path+"?"+query, nil), path, ui.Visit{Time: noon})
 			g.Expect(strings.Contains(w.Body.String(), "Check its name")).To(Equal(isUnknown), "%s?%s:\n%s", path, query, w.Body)
 		}
 	}

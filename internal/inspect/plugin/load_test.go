@@ -221,7 +221,7 @@ func TestThePagesAndTheirDownloadsNameANamespaceThatDoesNotExist(t *testing.T) {
 
 	for _, name := range []string{"", "vulnerabilities.csv", "report.html"} {
 		w := httptest.NewRecorder()
-		pages.Serve(w, httptest.NewRequest("GET", "/"+name, nil), name, ui.Visit{Time: noon, MaxRows: 1000})
+		pages.Serve(w, httptest.NewRequest("GET", "/"+name, nil), name, ui.Visit{Time: noon})
 		g.Expect(w.Body.String()).To(ContainSubstring("Namespace typo does not exist"), name)
 	}
 }

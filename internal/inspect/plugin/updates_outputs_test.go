@@ -89,7 +89,7 @@ func printStep(t *testing.T, server *sinkserver.Server, status string) (nextstep
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for _, address := range []string{"/", "/updates", "/finding?name=team-a/web"} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, address, nil)
-		pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon, MaxRows: 1000})
+		pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon})
 		outputs[address] = readHTML(w.Body.String())
 	}
 

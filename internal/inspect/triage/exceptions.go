@@ -215,25 +215,6 @@ func listFingerprintRules(rules suppression.Rules, f *candorv1alpha1.Finding, no
 
 func keyOfRule(r *suppression.Rule) [3]string { return [3]string{r.Kind, r.Namespace, r.Name} }
 
-// ListExpired returns the rules that were in force at some time from start to end, and have expired by now. namespaces is as for
-// ListExceptions.
-func (s RuleSet) ListExpired(namespaces []string, start, end, now time.Time) []Exception {
-	var expired []Exception
-	for rule := range s.inAny(namespaces).All() {
-		created := s.creationTime(rule)
-		// IsActive checks only the expiration. A rule that had already expired when it was created has never applied.
-		wasInForce := rule.IsActive(start) && rule.IsActive(created) && !created.After(end)
-		if !wasInForce || rule.IsActive(now) {
-			continue
-		}
-
-		e := describeRule(rule)
-		e.CreationTime = created.UTC()
-		expired = append(expired, e)
-	}
-	return expired
-}
-
 // keyOfReference returns the kind, namespace and name of the rule that a Finding in the given namespace refers to.
 func keyOfReference(reference, namespace string) [3]string {
 	kind, name := suppression.ParseReference(reference)

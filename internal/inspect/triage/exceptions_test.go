@@ -109,15 +109,3 @@ func TestOnlyACurrentStatusShortensASuppression(t *testing.T) {
 		NewWithT(t).Expect(ruleSetOf(rule).Rules.Find(rule.Name).Expiration).To(Equal(daysFromNoon(expires).Time))
 	}
 }
-
-func TestAnExpiredRuleIsListedOnceIfItWasInForceDuringThePeriod(t *testing.T) {
-	rules := ruleSetOf(
-		newRule("during", -30, -15, wholeWorkload),
-		newRule("before", -30, -25, wholeWorkload),
-		newRule("after", -5, -1, wholeWorkload),
-		newRule("never", -12, -15, wholeWorkload),
-		newRule("active", -30, 1, wholeWorkload),
-	)
-	expired := rules.ListExpired([]string{"team-a", "team-a"}, daysFromNoon(-20).Time, daysFromNoon(-10).Time, noon)
-	NewWithT(t).Expect(expired).To(ConsistOf(HaveField("Name", "during")))
-}

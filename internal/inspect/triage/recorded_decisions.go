@@ -5,6 +5,7 @@ package triage
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 
@@ -13,6 +14,89 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
+
+// ListPastDetails returns the Details for a Finding's Records from ListRecordsAt, in the order of ListAllDetails. It reads no reports, so
+// they have no Entries and no Image.
+func (p *Planner) ListPastDetails(records []*Record) []*Detail {
+	slices.SortFunc(records, CompareRecords)
+	count := 0
+	for _, r := range records {
+		count += len(r.IDs)
+	}
+
+	details, pointers := make([]Detail, 0, count), make([]*Detail, 0, count)
+	for _, r := range records {
+		for _, id := range r.IDs {
+			details = append(details, Detail{ID: id, Record: r})
+			pointers = append(pointers, &details[len(details)-1])
+		}
+		if r.Suppressed {
+			p.addDecisions(r, details[len(details)-len(r.IDs):])
+		}
+	}
+	slices.SortStableFunc(pointers, compareDetails)
+	return pointers
+}
+
+// AppliedDecision is a Decision with the first and the last second in which it applied. Both are zero if they are unknown.
+type AppliedDecision struct {
+	Decision
+	Start, End time.Time
+}
+
+// ListApplied yields each rule that applied to one of a Finding's details between start and end, even if it has ended since. A zero
+// Decision stands for the rules that were not recorded. A rule can be yielded several times for one Detail.
+func (p *Planner) ListApplied(details []*Detail, start, end time.Time) iter.Seq2[*Detail, AppliedDecision] {
+	f := details[0].Finding
+	recorded := history.ExceptionsDuring(f.Spec.History, start, end)
+
+	return func(yield func(*Detail, AppliedDecision) bool) {
+		for _, d := range details {
+			var list []AppliedDecision
+			if len(recorded) > 0 {
+				list = p.listRecorded(d, recorded, start, end)
+			}
+			for _, decision := range d.Decisions {
+				list = append(list, AppliedDecision{Decision: decision})
+			}
+			hasChanged := isWithin(d.SuppressionTime.Time, start, end)
+			if d.MayLackDecisions || hasChanged && len(list) == 0 {
+				list = append(list, AppliedDecision{})
+			}
+
+			for _, applied := range list {
+				if !yield(d, applied) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// listRecorded returns the exceptions that name d's ID, limited to the time from start to end in which the Finding had that ID.
+func (p *Planner) listRecorded(d *Detail, recorded map[string][]*candorv1alpha1.AppliedException, start, end time.Time) []AppliedDecision {
+	if added := history.AddedTime(d.Finding.Spec.History, d.EntryDates); added.After(start) {
+		start = added
+	}
+	if !d.IsCurrent() && d.ClosedTime.Time.Before(end) {
+		end = d.ClosedTime.Add(-time.Second)
+	}
+
+	var list []AppliedDecision
+	for _, key := range append(listKeys(d.Finding, d.ID), history.WholeFinding) {
+		for _, e := range recorded[key] {
+			if e.Rule == "" || !history.Overlaps(e.TimeSpan, start, end) {
+				continue
+			}
+			list = append(list, AppliedDecision{
+				Decision: p.restoreDecision(e),
+				Start:    slices.MaxFunc([]time.Time{start, e.StartTime.Time}, time.Time.Compare),
+				End:      slices.MinFunc([]time.Time{end, history.EndOf(e.TimeSpan).Add(-time.Second)}, time.Time.Compare),
+			})
+		}
+	}
+	return list
+}
 
 // addDecisions sets the Decisions in the details of a suppressed Record, from what the history has recorded.
 func (p *Planner) addDecisions(r *Record, details []Detail) {

@@ -53,6 +53,8 @@ type cluster struct {
 	state  clusterState
 	// stop cancels the latest read.
 	stop context.CancelFunc
+	// done is closed when the latest read has ended.
+	done chan struct{}
 }
 
 // update changes the state and returns a copy of it.
@@ -79,12 +81,28 @@ func (c *cluster) refresh(ctx context.Context, age time.Duration) {
 		if s.phase == idle && c.clock.Since(s.endTime) >= age {
 			ctx, c.stop = context.WithCancel(ctx)
 			s.phase, s.findings = readingFindings, 0
-			go c.read(ctx)
+			c.done = make(chan struct{})
+			go c.read(ctx, c.done)
 		}
 	})
 }
 
-func (c *cluster) read(ctx context.Context) {
+// await returns when the cluster is no longer being read, or ctx is canceled.
+func (c *cluster) await(ctx context.Context) {
+	for ctx.Err() == nil {
+		var done <-chan struct{}
+		if c.update(func(*clusterState) { done = c.done }).phase == idle {
+			return
+		}
+		select {
+		case <-done: // Another read can have replaced this one.
+		case <-ctx.Done():
+		}
+	}
+}
+
+func (c *cluster) read(ctx context.Context, done chan<- struct{}) {
+	defer close(done)
 	snapshot, err := c.source.Read(ctx, func(n int) { c.update(func(s *clusterState) { s.findings = n }) })
 	var x *index
 	if err == nil {

@@ -4,28 +4,32 @@
 package ui
 
 import (
+	"bufio"
 	"cmp"
 	"encoding/csv"
 	"fmt"
 	"io"
-	"maps"
+	"iter"
 	"path"
 	"regexp"
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
-// maxCellBytes leaves room for escaping within Excel's limit of 32,767 characters.
-const maxCellBytes = 16000
+const (
+	// maxCellBytes leaves room for escaping within Excel's limit of 32,767 characters.
+	maxCellBytes   = 16000
+	csvBufferBytes = 64 << 10
+	// stateNoFinding is the state of an occurrence that only a report lists.
+	stateNoFinding triage.RecordState = "NoFinding"
+)
 
-var csvHeader = []string{
+var csvHeader = [...]string{
 	"Cluster", "Namespace", "Workload", "Container", "Image", "Vulnerability", "Severity", "Exploited", "State", "First seen (UTC)",
 	"Due (UTC)", "Fixed (UTC)", "Days to fix", "Closed without fix (UTC)", "Packages", "Fixed in", "Exception", "Exception reason",
 	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
@@ -34,144 +38,200 @@ var csvHeader = []string{
 	"Provider", "Other ID", "Fixed by",
 }
 
-// WriteCSV writes a row for each entry in each container or resource, and for each time that a Finding records a container as not
+// csvRow holds the unescaped cells that describe an entry.
+type csvRow struct {
+	cluster, namespace, workload, container, finding, provider, owner string
+	vulnerability, otherID, notScanned                                string
+	advisoryCells
+	recordCells
+	atEnd, today stateCells
+}
+
+type advisoryCells struct{ advisory, title, score string }
+
+// recordCells are the same for all IDs of a Record.
+type recordCells struct{ severity, exploited, firstSeen, due, fixed, daysToFix, fixedBy, closed string }
+
+// stateCells have one column for the end of the period, and one for the time of the export.
+type stateCells struct {
+	state                    triage.RecordState
+	image, packages, fixedIn string
+	exceptionCells
+}
+
+// fileCells describe the whole file. Only the first row has missing and coverage.
+type fileCells struct{ start, end, missing, coverage string }
+
+// cells returns the row in the order of csvHeader.
+func (r *csvRow) cells(file fileCells) [len(csvHeader)]string {
+	return [...]string{
+		r.cluster, r.namespace, r.workload, r.container, r.atEnd.image, r.vulnerability, r.severity, r.exploited, string(r.atEnd.state), r.firstSeen,
+		r.due, r.fixed, r.daysToFix, r.closed, r.atEnd.packages, r.atEnd.fixedIn, r.atEnd.rules, r.atEnd.reasons,
+		r.atEnd.expirations, r.finding, file.start, file.end, file.missing, r.advisory, r.notScanned,
+		string(r.today.state), r.title, r.score, r.today.image, r.today.packages, r.today.fixedIn,
+		r.today.rules, r.today.reasons, r.today.expirations, file.coverage, r.owner,
+		r.provider, r.otherID, r.fixedBy,
+	}
+}
+
+// WriteCSV streams a row for each entry in each container or resource, and for each time that a Finding records a container as not
 // scanned. The first row also has the missing data and the coverage. If there is nothing else to write, it has only those and the period.
 func (e *Export) WriteCSV(w io.Writer) error {
-	// Without a byte order mark, Excel does not read the file as UTF-8.
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
-	out := csv.NewWriter(w)
+	// The buffer repeats an error for all later writes.
+	buffer := bufio.NewWriterSize(w, csvBufferBytes)
+	_, _ = buffer.WriteString("\ufeff") // Without a byte order mark, Excel does not read the file as UTF-8.
+	out := csv.NewWriter(buffer)
 	out.UseCRLF = true
-	_ = out.Write(csvHeader) // Error returns the errors of all writes
-	missing := cmp.Or(strings.Join(e.Missing, " "), "None known.") + " Limits: " + strings.Join(e.Notes, " ")
-	notes := map[string]string{"Missing data": missing, "Coverage at export": e.describeBasis()}
-	write := func(row map[string]string) {
-		maps.Copy(row, notes)
-		row["Period start (UTC)"], row["Period end (UTC)"], notes = formatCellTime(e.Start), formatCellTime(e.End), nil
-		cells := make([]string, len(csvHeader))
-		for i, column := range csvHeader {
-			cells[i] = escapeCell(row[column])
+	_ = out.Write(csvHeader[:])
+
+	file := fileCells{
+		start: formatCellTime(e.Start), end: formatCellTime(e.End), coverage: e.describeBasis(),
+		missing: cmp.Or(strings.Join(e.Missing, " "), "None known.") + " Limits: " + strings.Join(e.Notes, " "),
+	}
+	var previous, escaped [len(csvHeader)]string
+	for row := range e.csvRows() {
+		for i, text := range row.cells(file) {
+			if text != previous[i] { // Most cells equal the one above them.
+				previous[i], escaped[i] = text, escapeCell(text)
+			}
 		}
-		_ = out.Write(cells)
-	}
-	current := map[occurrence]*triage.Detail{}
-	for _, d := range e.view.selectDetails(func(*triage.Detail) bool { return e.hasEnded }) {
-		current[occurrenceOf(d)] = d
-	}
-	for _, d := range e.details {
-		write(e.describe(d, cmp.Or(current[occurrenceOf(d)], d)))
-	}
-	for _, o := range e.unrecorded {
-		write(e.describeUnrecorded(o))
-	}
-	if notes != nil {
-		write(map[string]string{"Cluster": e.view.indexes[0].context, "Namespace": e.view.indexes[0].Namespace()})
+		if err := out.Write(escaped[:]); err != nil {
+			return err
+		}
+		file.missing, file.coverage = "", ""
 	}
 	out.Flush()
 	return out.Error()
 }
 
-// occurrence identifies a row at any time.
-type occurrence struct {
-	finding   *candorv1alpha1.Finding
-	id        string
-	firstSeen int64
-}
+// csvRows yields at least one row. It reuses the row, and keeps the cells that the next entry shares.
+func (e *Export) csvRows() iter.Seq[*csvRow] {
+	return func(yield func(*csvRow) bool) {
+		first := e.view.indexes[0]
+		row, advisories := &csvRow{cluster: first.context, namespace: first.Namespace()}, map[string]advisoryCells{}
+		var last *triage.Record
+		for d, today := range e.rows() {
+			if last == nil || d.Finding != last.Finding {
+				f := d.Finding
+				row.cluster, row.namespace, row.workload, row.container = d.Cluster, f.Namespace, workloadOf(f), f.Spec.Source.Container
+				row.finding, row.provider, row.owner = f.Name, f.Spec.Source.Provider, f.Owner()
+			}
+			if d.Record != last {
+				last, row.recordCells = d.Record, describeRecord(d.Record)
+			}
 
-func occurrenceOf(d *triage.Detail) occurrence {
-	return occurrence{d.Finding, d.ID, d.FirstSeenTime.Unix()}
-}
+			var isKnown bool
+			if row.advisoryCells, isKnown = advisories[d.ID]; !isKnown {
+				row.advisoryCells = e.describeAdvisory(d.ID)
+				advisories[d.ID] = row.advisoryCells
+			}
+			if e.describeEntry(row, d, today); !yield(row) {
+				return
+			}
+		}
 
-// describeBasis names as many unscanned containers as fit into a cell.
-func (e *Export) describeBasis() string {
-	sentences := append([]string{e.Basis.String()}, e.Basis.Warnings()...)
-	for _, c := range e.Basis.Unscanned() {
-		sentences = append(sentences, fmt.Sprintf("%s: %s, container %s.", c.Cause, path.Join(c.Cluster, c.Namespace, c.Workload()), c.Container.Container))
-	}
-	return strings.Join(sentences, " ")
-}
-
-// describe returns the cells of a row by column. d describes the end of the period, and today the time of the export.
-func (e *Export) describe(d, today *triage.Detail) map[string]string {
-	f, advisory := d.Finding, e.view.Advisory(d.ID)
-	row := map[string]string{
-		"Cluster": d.Cluster, "Namespace": f.Namespace, "Workload": workloadOf(f), "Container": f.Spec.Source.Container, "Finding": f.Name,
-		"Provider": f.Spec.Source.Provider, "Advisory": advisory.URL, "Severity": d.Rank.String(), "State": string(d.State(e.End)),
-		"First seen (UTC)": formatCellTime(d.FirstSeenTime.Time), "Due (UTC)": formatCellTime(d.Deadline.Due),
-		"State at export": string(today.State(e.view.Now)), "Title at export": advisory.Title, "Owner at export": f.Owner(),
-	}
-	switch {
-	case isUnscanned(d):
-		row["Not scanned"] = d.ID
-	case d.IsVulnerability:
-		row["Vulnerability"] = d.ID
-	default:
-		row["Other ID"] = d.ID
-		row["Title at export"] = joinEach(today.Entries, func(e findings.Entry) string { return e.Title })
-	}
-	if d.IsExploited {
-		row["Exploited"] = "yes"
-	}
-	if advisory.Score > 0 {
-		row["Score at export"] = strconv.FormatFloat(advisory.Score, 'f', 1, 64)
-	}
-	if d.IsFixed() {
-		row["Fixed by"] = d.FixedBy
-	}
-	switch {
-	case d.IsFixed() && d.Suppressed:
-		row["Fixed (UTC)"] = formatCellTime(d.ClosedTime.Time)
-	case d.IsFixed():
-		row["Fixed (UTC)"], row["Days to fix"] = formatCellTime(d.ClosedTime.Time), strconv.Itoa(int(d.TimeToFix().Round(day)/day))
-	default:
-		row["Closed without fix (UTC)"] = formatCellTime(d.ClosedTime.Time)
-	}
-	for column, text := range describeToday(today) {
-		name, unit, _ := strings.Cut(column, " (")
-		row[strings.TrimSuffix(name+" at export ("+unit, " (")] = text
-		if !e.hasEnded {
-			row[column] = text
+		for _, o := range e.unrecorded {
+			if !yield(e.describeUnrecorded(o)) {
+				return
+			}
+		}
+		if last == nil && len(e.unrecorded) == 0 {
+			yield(row)
 		}
 	}
-	maps.Copy(row, describeDecisions(d))
-	return row
 }
 
-// describeUnrecorded returns the cells for an occurrence that only a report lists.
-func (e *Export) describeUnrecorded(o triage.Occurrence) map[string]string {
-	advisory := e.view.Advisory(o.ID)
-	row := map[string]string{
-		"Cluster": cmp.Or(o.Cluster, e.view.indexes[0].context), "Namespace": o.Namespace, "Workload": o.Workload, "Container": o.Container,
-		"Vulnerability": o.ID, "Advisory": advisory.URL, "Severity": o.Severity, "Title at export": advisory.Title, "Owner at export": o.Owner,
+// describeBasis names as many unscanned containers as fit into a cell, and counts the others.
+func (e *Export) describeBasis() string {
+	const others = " For %s, see the HTML report, or run: kubectl candor coverage"
+
+	text := strings.Join(append([]string{e.Basis.String()}, e.Basis.Warnings()...), " ")
+	unscanned := e.Basis.Unscanned()
+	for i, c := range unscanned {
+		next := fmt.Sprintf(" %s: %s, container %s.", triage.NameCause(c.Cause), path.Join(c.Cluster, c.Namespace, c.Workload()), c.Container.Container)
+		if len(text)+len(next)+2*len(others) > maxCellBytes {
+			return text + fmt.Sprintf(others, formatCount(len(unscanned)-i, "more container"))
+		}
+		text += next
 	}
-	today := map[string]string{"State": "NoFinding", "Image": o.Image, "Packages": strings.TrimSpace(o.Package + " " + o.Installed)}
-	if o.Fixed != "" {
-		today["Fixed in"] = o.Package + " " + o.Fixed
-	}
-	for column, text := range today {
-		row[column], row[column+" at export"] = text, text
-	}
-	return row
+	return text
 }
 
-// describeToday returns the cells that the history does not record.
-func describeToday(d *triage.Detail) map[string]string {
-	image := d.Image.Name
-	if len(d.Entries) == 0 && !d.IsCurrent() { // the Finding names the image that replaced the vulnerable one
-		image = ""
+func (e *Export) describeAdvisory(id string) advisoryCells {
+	advisory := e.view.Advisory(id)
+	cells := advisoryCells{advisory: advisory.URL, title: advisory.Title}
+	if advisory.Score > 0 {
+		cells.score = strconv.FormatFloat(advisory.Score, 'f', 1, 64)
 	}
-	cells := map[string]string{
-		"Image": image, "Packages": describePackages(d.Entries),
-		"Fixed in": joinEach(d.Entries, func(e findings.Entry) string {
-			if e.Fixed == "" {
-				return ""
-			}
-			return e.Package + " " + e.Fixed
-		}),
-	}
-	maps.Copy(cells, describeDecisions(d))
 	return cells
+}
+
+func describeRecord(r *triage.Record) recordCells {
+	cells := recordCells{severity: r.Rank.String(), firstSeen: formatCellTime(r.FirstSeenTime.Time), due: formatCellTime(r.Deadline.Due)}
+	if r.IsExploited {
+		cells.exploited = "yes"
+	}
+	if !r.IsFixed() {
+		cells.closed = formatCellTime(r.ClosedTime.Time)
+		return cells
+	}
+
+	cells.fixed, cells.fixedBy = formatCellTime(r.ClosedTime.Time), r.FixedBy
+	if !r.Suppressed {
+		cells.daysToFix = strconv.Itoa(int(r.TimeToFix().Round(day) / day))
+	}
+	return cells
+}
+
+// describeEntry sets the cells that differ between the IDs of a Record. d describes the end of the period, and today the time of the export.
+func (e *Export) describeEntry(row *csvRow, d, today *triage.Detail) {
+	row.vulnerability, row.otherID, row.notScanned = "", "", ""
+	switch {
+	case isUnscanned(d):
+		row.notScanned = d.ID
+	case d.IsVulnerability:
+		row.vulnerability = d.ID
+	default:
+		row.otherID, row.title = d.ID, describeTitles(today.Entries)
+	}
+
+	row.today = stateCells{today.State(e.view.Now), today.Image.Name, describePackages(today.Entries), describeFixes(today.Entries), describeDecisions(today)}
+	if len(today.Entries) == 0 && !today.IsCurrent() { // The Finding names the image that replaced the vulnerable one.
+		row.today.image = ""
+	}
+
+	row.atEnd = row.today
+	if e.hasEnded { // The history records no images or packages.
+		row.atEnd = stateCells{state: d.State(e.End), exceptionCells: describeDecisions(d)}
+	}
+}
+
+// describeUnrecorded returns the row for an occurrence that only a report lists.
+func (e *Export) describeUnrecorded(o triage.Occurrence) *csvRow {
+	entries := []findings.Entry{{Package: o.Package, Installed: o.Installed, Fixed: o.Fixed}}
+	state := stateCells{state: stateNoFinding, image: o.Image, packages: describePackages(entries), fixedIn: describeFixes(entries)}
+	return &csvRow{
+		cluster: cmp.Or(o.Cluster, e.view.indexes[0].context), namespace: o.Namespace, workload: o.Workload, container: o.Container, owner: o.Owner,
+		vulnerability: o.ID, advisoryCells: e.describeAdvisory(o.ID), recordCells: recordCells{severity: o.Severity}, atEnd: state, today: state,
+	}
+}
+
+func describeTitles(entries []findings.Entry) string {
+	return joinEach(entries, func(e findings.Entry) string { return e.Title })
+}
+
+// describePackages lists packages with their versions. A version alone could look like a number or a date to a spreadsheet.
+func describePackages(entries []findings.Entry) string {
+	return joinEach(entries, func(e findings.Entry) string { return strings.TrimSpace(e.Package + " " + e.Installed) })
+}
+
+func describeFixes(entries []findings.Entry) string {
+	return joinEach(entries, func(e findings.Entry) string {
+		if e.Fixed == "" {
+			return ""
+		}
+		return e.Package + " " + e.Fixed
+	})
 }
 
 func formatCellTime(t time.Time) string {
@@ -188,7 +248,8 @@ var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[=+\-@＝＋－＠])`)
 // escapeCell returns text on one line, with an apostrophe in front of anything that a spreadsheet could evaluate.
 func escapeCell(text string) string {
 	text = findings.Clean(text, maxCellBytes)
-	if !strings.Contains(text, ";") && (text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf) { // the pattern is slow
+	startsPlainly := text == "" || text[0] < utf8.RuneSelf && !strings.Contains(`"=+-@`, text[:1])
+	if startsPlainly && !strings.Contains(text, ";") { // the pattern is slow
 		return text
 	}
 	return formulaStart.ReplaceAllString(text, "$1'$2")

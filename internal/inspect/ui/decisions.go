@@ -14,8 +14,10 @@ import (
 // unknownCell stands for a value that was not recorded, or that the user cannot read.
 const unknownCell = "unknown"
 
-// describeDecisions returns the cells about the rules that suppress an ID. Each cell has one value for each rule, in the same order.
-func describeDecisions(d *triage.Detail) map[string]string {
+// exceptionCells describe the rules that suppress an ID. Each cell has one value for each rule, in the same order.
+type exceptionCells struct{ rules, reasons, expirations string }
+
+func describeDecisions(d *triage.Detail) exceptionCells {
 	var sources, reasons, ends []string
 	hasEnd := false
 	for _, decision := range d.Decisions {
@@ -36,16 +38,14 @@ func describeDecisions(d *triage.Detail) map[string]string {
 	case !hasEnd:
 		ends = nil
 	}
-	return map[string]string{
-		"Exception": strings.Join(sources, " | "), "Exception reason": strings.Join(reasons, " | "), "Exception expires (UTC)": strings.Join(ends, " | "),
-	}
+	return exceptionCells{strings.Join(sources, " | "), strings.Join(reasons, " | "), strings.Join(ends, " | ")}
 }
 
 // describeUnknownDecisions returns the sentences about suppressed IDs whose rules or reasons are unknown.
-func describeUnknownDecisions(details []*triage.Detail) []string {
+func (e *Export) describeUnknownDecisions() []string {
 	var texts, sources []string
 	unrecorded := 0
-	for _, d := range details {
+	for d := range e.selectRows(func(r *triage.Record) bool { return r.Suppressed }) {
 		if d.MayLackDecisions {
 			unrecorded++
 		}

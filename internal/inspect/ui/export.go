@@ -9,12 +9,12 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -33,8 +33,6 @@ type Export struct {
 	view *view
 	// hasEnded is true if the period ended before the export.
 	hasEnded bool
-	// details holds the IDs of all classes as they were at End.
-	details []*triage.Detail
 	// id, if set, is the only vulnerability. unrecorded then holds its occurrences that are in no Finding.
 	id         string
 	unrecorded []triage.Occurrence
@@ -56,11 +54,8 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 	if err := e.setPeriod(period.Since, period.Until); err != nil {
 		return nil, err
 	}
-	if err := e.addDetails(ctx); err != nil {
-		return nil, err
-	}
 	if id != "" && !e.hasEnded {
-		e.unrecorded = v.removeRecorded(v.findOccurrences(id), e.details)
+		e.unrecorded = v.removeRecorded(v.findOccurrences(id), e.listDetails())
 	}
 	e.describeMissing()
 	e.describeScope()
@@ -68,27 +63,43 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 	return e, ctx.Err()
 }
 
-func (e *Export) addDetails(ctx context.Context) error {
-	v, hasID := e.view, matchID(e.id)
-	for _, x := range v.indexes {
-		byFinding := x.details
-		if e.hasEnded {
-			var err error
-			byFinding, err = x.planner.ListAllDetails(ctx, x.Findings, func(f *candorv1alpha1.Finding) []*triage.Record {
-				if !v.includes(f) {
-					return nil
-				}
-				return x.listRecords(f, e.End)
-			})
-			if err != nil {
-				return err
-			}
+// listDetails returns the rows as they were at the end of the period.
+func (e *Export) listDetails() []*triage.Detail {
+	var details []*triage.Detail
+	for d := range e.rows() {
+		if e.id != "" { // A total counts all IDs of a Record.
+			d = new(*d)
+			d.Record = new(*d.Record)
+			d.IDs = []string{d.ID}
 		}
-		e.details = v.appendSelected(e.details, byFinding, func(d *triage.Detail) bool {
-			return d.IsPresentDuring(e.Start, e.End) && (e.id == "" || hasID(d))
-		})
+		details = append(details, d)
 	}
-	return nil
+	return details
+}
+
+// notInFileName matches the characters that some file systems or browsers do not accept.
+var notInFileName = regexp.MustCompile(`[^A-Za-z0-9._-]+`)
+
+// nameFile adds the cluster, the scope and the period to a name such as report.html. host stands for the cluster of the shared page.
+func (e *Export) nameFile(name, host string) string {
+	const maxPartBytes = 40
+
+	v, cluster := e.view, e.view.indexes[0].context
+	switch {
+	case v.IsShared():
+		cluster, _, _ = strings.Cut(host, ":")
+	case len(v.indexes) > 1:
+		cluster = formatCount(len(v.indexes), "cluster")
+	}
+
+	base, extension, _ := strings.Cut(name, ".")
+	parts := []string{base}
+	for _, part := range []string{path.Base(cluster), cmp.Or(v.Namespace, v.indexes[0].Namespace()), v.Owner, e.id} {
+		if part = strings.Trim(notInFileName.ReplaceAllString(part, "-"), "-."); part != "" {
+			parts = append(parts, part[:min(len(part), maxPartBytes)])
+		}
+	}
+	return strings.Join(append(parts, e.Start.UTC().Format(time.DateOnly), e.End.UTC().Format(time.DateOnly)), "_") + "." + extension
 }
 
 // setPeriod limits the requested period to the recorded one, and describes the records that it lacks.
@@ -136,7 +147,7 @@ func (e *Export) describeMissing() {
 		e.Missing = append(e.Missing, fmt.Sprintf(
 			"The state at the end of the period is unknown for the stale Finding %s. A later export can differ.", triage.FormatNames(names)))
 	}
-	e.Missing = append(e.Missing, describeUnknownDecisions(e.details)...)
+	e.Missing = append(e.Missing, e.describeUnknownDecisions()...)
 	if e.view.IsBehind() {
 		e.Missing = append(e.Missing, "The cluster has changed since it was read. For current data, download the file again in a minute.")
 	}
@@ -169,13 +180,12 @@ func (e *Export) describeScope() {
 		"The time to fix omits the time during which a vulnerability was suppressed.")
 }
 
-// describePackages lists packages with their versions. A version alone could look like a number or a date to a spreadsheet.
-func describePackages(entries []findings.Entry) string {
-	return joinEach(entries, func(e findings.Entry) string { return strings.TrimSpace(e.Package + " " + e.Installed) })
-}
-
 // joinEach joins the distinct, non-empty descriptions of the items.
 func joinEach[T any](items []T, describe func(T) string) string {
+	if len(items) == 1 {
+		return describe(items[0])
+	}
+
 	var texts []string
 	for _, item := range items {
 		if text := describe(item); text != "" && !slices.Contains(texts, text) {

@@ -96,7 +96,7 @@ func TestAFindingThatHasEndedGetsNoLaterDeadlines(t *testing.T) {
 		Time: march(40).Time, Findings: []candorv1alpha1.Finding{f}, Policies: policy.Set{Namespaced: []candorv1alpha1.SignalPolicy{*p}},
 	}}, time.Time{}, march(31).Time)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(e.details).To(ConsistOf(HaveField("Deadline.Due", BeZero())))
+	g.Expect(rowsOf(t, e)).To(ConsistOf(HaveKeyWithValue("Due (UTC)", "")))
 }
 
 func TestBothExportsAgreeOnWhatIsFixed(t *testing.T) {

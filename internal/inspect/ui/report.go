@@ -22,13 +22,20 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
-// The printed report lists only the most urgent rows, because the CSV file has all of them.
-const maxReportVulnerabilities, maxReportRows = 100, 50
+// maxReportImages is the length of the report's list of images.
+const maxReportImages = 50
 
 // policyRow describes a policy. Only Name and Selection are known if the user cannot read the policy.
 type policyRow struct{ Name, Providers, Selection, Deadlines string }
 
-// WriteHTML writes a page that needs no other files.
+// unscannedGroup lists the containers that are not scanned for one cause.
+type unscannedGroup struct {
+	Cause      coverage.Cause
+	Remedy     string
+	Containers []location
+}
+
+// WriteHTML writes a page that needs no other files. Everything that it shows about the period is built from the rows of the CSV file.
 func (e *Export) WriteHTML(w io.Writer) error {
 	style, err := files.ReadFile("assets/style.css")
 	if err != nil {
@@ -40,8 +47,10 @@ func (e *Export) WriteHTML(w io.Writer) error {
 		v.Body = body
 		return &v
 	}
+
+	details := e.listDetails()
 	var vulnerabilities, unscanned, others []*triage.Detail
-	for _, d := range e.details {
+	for _, d := range details {
 		switch {
 		case d.IsVulnerability:
 			vulnerabilities = append(vulnerabilities, d)
@@ -51,55 +60,51 @@ func (e *Export) WriteHTML(w io.Writer) error {
 			others = append(others, d)
 		}
 	}
-	list, err := atEnd.listVulnerabilities(vulnerabilities, maxReportVulnerabilities)
-	if err != nil {
-		return err
-	}
 	records, window := recordsOf(vulnerabilities), triage.Window{Start: e.Start, Recent: e.Start, End: e.End}
 	names := periodNames{Recent: "in the period", Whole: "in the period"}
 	tables := v.listTotalsTables(records, window, names)
 	for i := range tables {
 		tables[i].IsToday = e.hasEnded
 	}
-	otherIDs, _ := triage.ListVulnerabilities(others, e.End)
+
 	hash := sha256.Sum256(style)
-	content, err := render("report", map[string]any{
-		"View": v, "Export": e, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
-		"Overview":        with(atEnd, summarize(records, window, names)),
-		"Tables":          tables,
-		"UnscannedAtEnd":  window.Count(recordsOf(unscanned), triage.StateOpen).Containers,
-		"OthersAtEnd":     window.Count(recordsOf(others), triage.StateOpen),
-		"Policies":        v.listPolicies(),
-		"Exceptions":      with(*v, v.listExceptions(math.MaxInt32)),
-		"Expired":         e.listExpired(),
-		"Todo":            with(*v, todoSection{v.listTodo()}),
-		"Coverage":        v.listCoverage(),
-		"Unscanned":       paginate(v, unscanned, maxReportRows, atEnd.newDetailRow),
-		"Others":          otherIDs,
-		"Vulnerabilities": with(atEnd, list),
-		"Images":          paginate(v, triage.ListImages(v.listOpen(), v.Now), maxReportRows, func(i *triage.Image) *triage.Image { return i }),
-	})
+	data := map[string]any{
+		"View": v, "Export": e, "ID": e.id, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
+		"Overview":       with(atEnd, summarize(records, window, names)),
+		"States":         e.countStates(vulnerabilities),
+		"Tables":         tables,
+		"UnscannedAtEnd": window.Count(recordsOf(unscanned), triage.StateOpen).Containers,
+		"OthersAtEnd":    window.Count(recordsOf(others), triage.StateOpen),
+		"Entries":        e.listEntries(details),
+		"Unrecorded":     e.unrecorded,
+		"Rules":          e.listAppliedRules(details),
+		"Policies":       v.listPolicies(),
+		"Unscanned":      e.groupUnscanned(),
+	}
+	if e.id == "" { // These sections are about all IDs.
+		data["Exceptions"] = with(*v, v.listExceptions(math.MaxInt32))
+		data["Todo"] = with(*v, todoSection{v.listTodo()})
+		data["Images"] = paginate(v, triage.ListImages(v.listOpen(), v.Now), maxReportImages, func(i *triage.Image) *triage.Image { return i })
+	}
+
+	content, err := render("report", data)
 	if err == nil {
 		_, err = w.Write(content)
 	}
 	return err
 }
 
-// listExpired returns the exceptions that were in force during the period, and have expired by the time of the export.
-func (e *Export) listExpired() []exceptionRow {
-	v := e.view
-	var rows []exceptionRow
-	for _, x := range v.indexes {
-		for _, expired := range x.Rules.ListExpired(v.namespacesIn(x), e.Start, e.End, v.Now) {
-			isInNamespace := func(d *triage.Detail) bool { return d.Finding.Namespace == expired.Namespace }
-			if v.Owner == "" || expired.Namespace == "" || slices.ContainsFunc(e.details, isInNamespace) {
-				rows = append(rows, exceptionRow{Exception: expired, Cluster: v.clusterOf(x)})
-			}
+// groupUnscanned returns all containers that are not scanned at the time of the export, because the CSV file has room for only some.
+func (e *Export) groupUnscanned() []unscannedGroup {
+	var groups []unscannedGroup
+	for _, c := range e.Basis.Unscanned() {
+		i := slices.IndexFunc(groups, func(g unscannedGroup) bool { return g.Cause == c.Cause && g.Remedy == c.Remedy })
+		if i < 0 {
+			i, groups = len(groups), append(groups, unscannedGroup{Cause: c.Cause, Remedy: c.Remedy})
 		}
+		groups[i].Containers = append(groups[i].Containers, location{link{Text: c.Workload()}, c.Cluster, c.Namespace, c.Container.Container, c.Owner.Name()})
 	}
-
-	slices.SortStableFunc(rows, func(a, b exceptionRow) int { return a.ExpirationTime.Compare(b.ExpirationTime) })
-	return rows
+	return groups
 }
 
 // isUnscanned reports whether the ID is the cause why a container was not scanned.

@@ -56,8 +56,6 @@ type Visit struct {
 	Time time.Time
 	// IsBehind is true if the cluster has changed since the Pages were read.
 	IsBehind bool
-	// MaxRows is the size of the largest CSV file.
-	MaxRows int
 	// Reports has the User's permissions. It can be nil.
 	Reports triage.ReportLister
 }
@@ -68,7 +66,7 @@ func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, visit
 	states[0].user, states[0].isBehind = visit.User, visit.IsBehind
 	states[0].reports = visit.Reports
 	if IsExport(name) {
-		serveExport(w, r, name, states, visit.Time, visit.MaxRows)
+		serveExport(w, r, name, states, visit.Time)
 	} else {
 		servePage(w, r, name, states, visit.Time)
 	}
@@ -101,7 +99,7 @@ func servePage(w http.ResponseWriter, r *http.Request, name string, states []clu
 }
 
 // serveExport serves an export of the selected clusters, namespace, owner, vulnerability and period.
-func serveExport(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time, maxRows int) {
+func serveExport(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time) {
 	query := withFlagOwner(r.URL.Query(), states)
 	var e *Export
 	period, err := parsePeriod(query.Get("since"), query.Get("until"), now)
@@ -116,16 +114,10 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 		refuseExport(w, r, states, now, &pageError{status, "The file could not be created: " + err.Error()})
 		return
 	}
-	isCSV := strings.HasSuffix(name, ".csv")
-	if isCSV && len(e.details) > maxRows {
-		refuseExport(w, r, states, now, &pageError{http.StatusUnprocessableEntity, fmt.Sprintf(
-			"The file would have %s, but the limit is %s. Select a namespace, an owner or a shorter period.",
-			formatCount(len(e.details), "row"), formatNumber(maxRows))})
-		return
-	}
-	w.Header().Set("Content-Disposition", "attachment; filename="+name)
+
+	w.Header().Set("Content-Disposition", "attachment; filename="+e.nameFile(name, r.Host))
 	w.Header().Set("Content-Type", "application/octet-stream")
-	if isCSV {
+	if strings.HasSuffix(name, ".csv") {
 		err = e.WriteCSV(w)
 	} else {
 		err = e.WriteHTML(w)

@@ -10,7 +10,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
 	"net"
 	"net/http"
 	"strconv"
@@ -127,7 +126,13 @@ func (s *Server) route(ctx context.Context, w http.ResponseWriter, r *http.Reque
 	case IsExport(name) && isPreview(s.states()):
 		http.Error(w, errNotInPreview.message, errNotInPreview.status)
 	case IsExport(name):
-		serveExport(w, r, name, s.states(), s.clock.Now(), math.MaxInt)
+		s.refresh(ctx, 0) // A file outlives the page, so it is worth the wait.
+		for _, c := range s.clusters {
+			if selected := query.Get("cluster"); selected == "" || selected == c.source.Context() {
+				c.await(r.Context())
+			}
+		}
+		serveExport(w, r, name, s.states(), s.clock.Now())
 	case query.Has("refresh"):
 		s.refresh(ctx, 0)
 		query.Del("refresh")

@@ -176,6 +176,6 @@ func TestAnExceptionLinksToWhatItHides(t *testing.T) {
 // serve returns the status and the content of a page or an export.
 func serve(pages *Pages, address string, now time.Time) string {
 	w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+address, nil)
-	pages.Serve(w, r, r.URL.Path[1:], Visit{Time: now, MaxRows: 1000})
+	pages.Serve(w, r, r.URL.Path[1:], Visit{Time: now})
 	return fmt.Sprint(w.Code, " ", w.Body)
 }

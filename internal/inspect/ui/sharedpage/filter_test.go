@@ -143,7 +143,7 @@ func (s testStore) render(t *testing.T, a access) map[string]string {
 	s.Expect(err).NotTo(HaveOccurred())
 	for _, path := range paths {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
-		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon, MaxRows: maxExportRows})
+		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon})
 		s.Expect(w.Code).To(BeNumerically("<", 500), "%s: %s", path, w.Body)
 		responses[path] = fmt.Sprint(w.Code, w.Header(), w.Body)
 	}
@@ -303,7 +303,7 @@ func TestEveryUserLearnsThatTheViewIsBehindOrTheManagerHasStopped(t *testing.T) 
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
 		v, _, err := all.get(r, &session{access: a, accessKey: a.key()})
 		s.Expect(err).NotTo(HaveOccurred())
-		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: clock.Now(), IsBehind: isBehind, MaxRows: maxExportRows})
+		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: clock.Now(), IsBehind: isBehind})
 		return w.Body.String()
 	}
 	const stopped, behind = "The manager is not running", "The cluster has changed since"

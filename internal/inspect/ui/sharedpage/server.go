@@ -20,25 +20,21 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/ui"
 )
 
-const (
-	maxExportRows = 50_000
-	// maxLargeResponses is the number of exports, and the number of pages of large views, that are computed at the same time.
-	maxLargeResponses = 2
-)
+// maxLargeResponses is the number of exports, and the number of pages of large views, that are computed at the same time.
+const maxLargeResponses = 2
 
 // identityHeaders only improve an error message. Anyone can send them.
 var identityHeaders = []string{"X-Forwarded-User", "X-Forwarded-Email", "X-Forwarded-Groups", "X-Remote-User", "Impersonate-User"}
 
 // Server is the handler for the pages. It must be behind a proxy that signs users in and passes on their tokens.
 type Server struct {
-	isReady       func() bool
-	sessions      *sessions
-	views         *views
-	clock         clock.PassiveClock
-	log           logr.Logger
-	maxExportRows int
-	largeSlots    chan struct{}
-	exportSlots   chan struct{}
+	isReady     func() bool
+	sessions    *sessions
+	views       *views
+	clock       clock.PassiveClock
+	log         logr.Logger
+	largeSlots  chan struct{}
+	exportSlots chan struct{}
 }
 
 // Start returns a Server that follows the cluster with config's credentials until ctx is canceled. It logs to the logger in ctx.
@@ -61,7 +57,7 @@ func Start(ctx context.Context, config *rest.Config, c clock.PassiveClock) (*Ser
 func newServer(data store, r *reviewer, c clock.PassiveClock, log logr.Logger) *Server {
 	return &Server{
 		isReady: data.isReady, sessions: newSessions(r, data, c), views: newViews(data, c), clock: c, log: log,
-		maxExportRows: maxExportRows, largeSlots: make(chan struct{}, maxLargeResponses), exportSlots: make(chan struct{}, maxLargeResponses),
+		largeSlots: make(chan struct{}, maxLargeResponses), exportSlots: make(chan struct{}, maxLargeResponses),
 	}
 }
 
@@ -140,9 +136,7 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 			w = releasingWriter{w, release}
 		}
 	}
-	v.pages.Serve(w, r, name, ui.Visit{
-		User: user.identity, Time: s.clock.Now(), IsBehind: isBehind, MaxRows: s.maxExportRows, Reports: asker{s.sessions.reviewer, token},
-	})
+	v.pages.Serve(w, r, name, ui.Visit{User: user.identity, Time: s.clock.Now(), IsBehind: isBehind, Reports: asker{s.sessions.reviewer, token}})
 	return nil
 }
 

@@ -254,8 +254,7 @@ func testRefusals(t *testing.T, s site, token string) {
 }
 
 func testLimits(s site, alice, bob string) {
-	s.maxExportRows = 0
-	s.Expect(s.get(alice, "/vulnerabilities.csv")).To(HavePrefix("422 The file would have 1 row, but the limit is 0."))
+	s.Expect(s.get(alice, "/vulnerabilities.csv")).To(HavePrefix("200"))
 	for range maxBurst - reviewCost - exportCost {
 		s.Expect(s.get(alice, "/missing")).To(HavePrefix("404"))
 	}

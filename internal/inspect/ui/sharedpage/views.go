@@ -6,6 +6,7 @@ package sharedpage
 import (
 	"context"
 	"net/http"
+	"path"
 	"sync"
 	"time"
 
@@ -18,7 +19,7 @@ import (
 
 const (
 	// maxSmallSize is the result of store.measure up to which a view follows each change. A larger view may be behind for maxLag, or for
-	// minLag if the user asks for a refresh.
+	// minLag if the user asks for a refresh or a file.
 	maxSmallSize   = 1000
 	maxLag, minLag = 30 * time.Second, 5 * time.Second
 	// maxSmallAge and maxLargeAge are the ages at which a view is rebuilt without a change, because exceptions expire and deadlines pass.
@@ -61,7 +62,8 @@ func (v *views) get(r *http.Request, user *session) (_ *view, isBehind bool, _ e
 	}
 	if known, _ := cache.Get(user.accessKey); known != nil {
 		isBehind := known.version != version
-		if v.clock.Since(known.time) < chooseMaxAge(isLarge, isBehind, r.URL.Query().Has("refresh")) {
+		isRefresh := r.URL.Query().Has("refresh") || ui.IsExport(path.Base(r.URL.Path))
+		if v.clock.Since(known.time) < chooseMaxAge(isLarge, isBehind, isRefresh) {
 			return known, isBehind, nil
 		}
 	}
