@@ -39,8 +39,11 @@ var _ = Describe("A running image that was deleted from its registry", Label("tr
 
 		By("deleting the image, and letting its report expire")
 		registry, path, _ := strings.Cut(running, "/")
-		runVariable(ctx, "E2E_NEAR_REGISTRY", "curl", "--fail", "--silent", "--show-error", "--noproxy", "*", "--request", "DELETE",
-			"http://"+registry+"/v2/"+strings.Replace(path, ":", "/manifests/", 1))
+		repository, version, _ := strings.Cut(path, ":")
+		for tagOrDigest := range strings.SplitSeq(version, "@") {
+			runVariable(ctx, "E2E_NEAR_REGISTRY", "curl", "--fail", "--silent", "--show-error", "--noproxy", "*", "--request", "DELETE",
+				"http://"+registry+"/v2/"+repository+"/manifests/"+tagOrDigest)
+		}
 		kubectl(ctx, "-n", namespace, "delete", "vulnerabilityreports", "--all")
 		waitForFinding(ctx, namespace, "web", And(haveOutcome(candorv1alpha1.OutcomeStillPresent), HaveField("Spec.Tracking.Unscanned", true)))
 
