@@ -89,6 +89,24 @@ func OverdueKeys(f *candorv1alpha1.Finding, now time.Time) sets.Set[string] {
 	return keys
 }
 
+// LastKnownReport returns the open, unsuppressed IDs of an image's Findings in the place of a missing report, or nil if there are none. It
+// has no packages, so it can only be assessed. The Findings must not come from the cache, which omits the history.
+func LastKnownReport(list []candorv1alpha1.Finding) *findings.Report {
+	var entries []findings.Entry
+	for i := range list {
+		for _, item := range history.OpenEntries(list[i].Spec.History) {
+			if !item.Suppressed {
+				entries = append(entries, item.Entry())
+			}
+		}
+	}
+
+	if len(entries) == 0 {
+		return nil
+	}
+	return &findings.Report{Entries: entries}
+}
+
 // Assess returns the values for spec.urgency and spec.fixableHash. The hash covers the selected entries that have a fix or an exploit,
 // including suppressed ones. The baseline must have a report.
 func (b Baseline) Assess() (candorv1alpha1.Urgency, string) {

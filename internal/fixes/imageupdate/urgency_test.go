@@ -79,3 +79,22 @@ func TestOnlyUnsuppressedIDsPastTheirDeadlineAreOverdue(t *testing.T) {
 		{ids: C, severity: HIGH, firstSeenTime: '2027-01-01T00:00:00Z'}]}}`)
 	NewWithT(t).Expect(OverdueKeys(&f, buildTime)).To(Equal(sets.New(history.Key("A"))))
 }
+
+func TestAnExploitMakesAnImageUrgentWithoutItsReport(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(LastKnownReport(make([]candorv1alpha1.Finding, 1))).To(BeNil())
+
+	for item, wantHash := range map[string]string{"": Hash("KEV1"), "noFix: true": "", "suppressed: true": ""} {
+		f := fromYAML[candorv1alpha1.Finding]("spec: {history: {open: [{ids: B, severity: HIGH}, {ids: KEV1, severity: HIGH, " + item + "}]}}")
+		b := newBaseline("alpine")
+		b.Report = LastKnownReport([]candorv1alpha1.Finding{f})
+		for i, e := range b.Report.Entries {
+			if e.ID == "KEV1" {
+				b.Report.Entries[i].Exploit = &candorv1alpha1.ExploitedVulnerability{ID: e.ID}
+			}
+		}
+
+		got, _ := b.Assess()
+		g.Expect(got).To(Equal(candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Exploited: wantHash != "", ExploitsHash: wantHash}), item)
+	}
+}

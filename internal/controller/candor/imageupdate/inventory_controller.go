@@ -105,7 +105,7 @@ func (r *InventoryReconciler) buildSpecs(
 	return imageupdate.Inventory{Settings: settings, Findings: findings, Existing: existing, OriginOf: originOf}.Specs(), err
 }
 
-// assess sets the fields of spec that only a report can fill. Without a report, it leaves them for the next reconciliation.
+// assess sets the fields of spec that need the image's vulnerabilities. While the report is missing, the Findings supply the urgency.
 func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec *candorv1alpha1.ImageUpdateSpec, stored candorv1alpha1.ImageUpdateSpec) error {
 	spec.Urgency = stored.Urgency
 	if spec.EntriesHash == stored.EntriesHash {
@@ -116,11 +116,22 @@ func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec
 		return nil
 	}
 	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: *spec}
-	report, reportErr := r.readNewestRunningReport(ctx, u)
-	if report == nil {
-		spec.UrgencyHash = ""
-		return reportErr
+	report, err := r.readNewestRunningReport(ctx, u)
+	hasReport := report != nil
+	if !hasReport && err == nil {
+		spec.UrgencyHash = imageupdate.Hash(spec.UrgencyHash) // another value, so that the next report is assessed too
+		if spec.UrgencyHash == stored.UrgencyHash {
+			return nil
+		}
+		report, err = r.readLastKnownReport(ctx, u)
 	}
+	if err != nil {
+		spec.UrgencyHash = ""
+	}
+	if report == nil {
+		return err
+	}
+
 	baseline, baselineErr := r.newBaseline(ctx, u, report)
 	overdue, overdueErr := r.readOverdue(ctx, u)
 	if err := errors.Join(baselineErr, overdueErr); err != nil {
@@ -128,7 +139,11 @@ func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec
 		return err
 	}
 	baseline.Overdue = overdue
-	spec.Urgency, spec.FixableHash = baseline.Assess()
+	urgency, fixableHash := baseline.Assess()
+	spec.Urgency = urgency
+	if hasReport {
+		spec.FixableHash = fixableHash
+	}
 	return nil
 }
 

@@ -83,6 +83,18 @@ func (r *Sources) readRunningReport(
 	return nil, err
 }
 
+// readLastKnownReport returns the result of LastKnownReport for u's Findings, with exploit data.
+func (r *Sources) readLastKnownReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
+	list := make([]candorv1alpha1.Finding, len(u.Spec.Containers))
+	for i, container := range u.Spec.Containers {
+		err := r.APIReader.Get(ctx, client.ObjectKey{Namespace: u.Namespace, Name: container.Finding}, &list[i])
+		if client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+	}
+	return r.annotate(imageupdate.LastKnownReport(list)), nil
+}
+
 // annotate returns a copy of report that has exploit data, or nil if report is nil.
 func (r *Sources) annotate(report *findings.Report) *findings.Report {
 	if report == nil {
