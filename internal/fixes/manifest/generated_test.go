@@ -33,7 +33,13 @@ func TestAFileThatSaysItIsGeneratedIsNotEdited(t *testing.T) {
 
 func TestTheRemedyForAnImmutableFieldNeverDeletesData(t *testing.T) {
 	const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {selector: {matchLabels: {version: '{{ .Values.tag }}'}}}\n"
+	const database = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\n" +
+		"spec: {volumeClaimTemplates: [{metadata: {name: 'data-{{ .Values.tag }}'}}]}\n"
 	runSafetyCases(t, map[string]safetyCase{
+		"a claim's template": {localChart("OLD", "web/templates/b.yaml", database), withHelm(""), "spec.volumeClaimTemplates. Look in the release notes"},
+		"a claim after a workload": {
+			localChart("OLD", "web/templates/b.yaml", database+"---\n"+claim), withHelm(""), "spec.selector. Replacing that resource would lose its data",
+		},
 		"a claim": {localChart("OLD", "web/templates/b.yaml", claim), withHelm(""), "spec.selector. Replacing that resource would lose its data"},
 	})
 }

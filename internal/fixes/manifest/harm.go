@@ -31,10 +31,14 @@ func checkImmutable(before, after root, places []Place, version string) error {
 		return nil
 	}
 
-	first := refusals[0]
-	remedy := "Make that resource a hook or force its replacement, or delete it when you change the version to %s."
-	if first.HoldsData() {
+	// The refusal can be all that keeps a workload from starting without its data, so only a Job may simply be replaced.
+	first := refusals[max(slices.IndexFunc(refusals, func(r render.Refusal) bool { return r.HoldsData() }), 0)]
+	remedy := "Look in the release notes for the upgrade steps before you change the version to %s."
+	switch {
+	case first.HoldsData():
 		remedy = "Replacing that resource would lose its data, so keep the field's value when you change the version to %s."
+	case first.Kind == "Job":
+		remedy = "Make that resource a hook or force its replacement, or delete it when you change the version to %s."
 	}
 	return refuse(NotEditable, "An edit of %s would also change %s %s in a field that the API server refuses to change, %s. "+remedy,
 		enumerate(places), first.Kind, first.Name, first.Field, version)

@@ -6,6 +6,8 @@ package nextstep
 import (
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
@@ -22,6 +24,16 @@ func stepOfHarm(c *candorv1alpha1.Candidate) Step {
 
 	return newStep(NeedsPerson, string(reason), own("Review the new version before you deploy it, because it "),
 		quote(imageupdate.DescribeHarms(c.Chart)), own(". "+imageupdate.AdviseOnHarm(c)))
+}
+
+// stepOfHarmfulEdit is for a harmful offer that a user must set in Git. The harm leads, because no review of a pull request follows.
+func stepOfHarmfulEdit(c *candorv1alpha1.Candidate, refusal metav1.Condition) Step {
+	step := stepOfHarm(c)
+	step.cause = say(RoleDetail, quote(refusal.Message))
+	if imageupdate.ChangesImmutableField(c) { // the refusal would repeat that field
+		step.cause = say(RoleDetail, own("Candor opens no pull request for this version."))
+	}
+	return step
 }
 
 // listHarms returns a warning for each version that the step names and that can do harm, unless the step states that already.
@@ -43,5 +55,5 @@ func describeHarm(c *candorv1alpha1.Candidate) Sentences {
 	if !imageupdate.IsHarmful(c) {
 		return nil
 	}
-	return say(RoleWarning, own("Chart version "), quote(c.Version()+" "+imageupdate.DescribeHarms(c.Chart)), own("."))
+	return say(RoleWarning, own("Chart version "), quote(c.Version()+" "+imageupdate.DescribeHarms(c.Chart)), own(". "+imageupdate.AdviseOnHarm(c)))
 }

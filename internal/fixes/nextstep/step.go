@@ -214,6 +214,8 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 			own("If you accept that the update adds "), quote(judgment.NameWorst(offer.Added)), own(", deploy it."))
 	case opensNoPullRequests && imageupdate.IsHarmful(offer):
 		return stepOfHarm(offer)
+	case condition.Reason == candorv1alpha1.ReasonChartVersionNotEditable && imageupdate.IsHarmful(offer):
+		return stepOfHarmfulEdit(offer, condition)
 	case opensNoPullRequests && offer.Unconfirmed != nil:
 		return newStep(NeedsPerson, string(candorv1alpha1.ObjectionUnconfirmedRemovals),
 			own("Check in the publisher's release notes that the new version has the fixes, and then deploy it."))
