@@ -65,13 +65,14 @@ func (d Disclosure) Describe() string {
 	}
 }
 
-// severitiesLine starts each list of vulnerabilities in a description. It cannot match text from a report, which never starts a line.
-var severitiesLine = regexp.MustCompile(`(?m)^\d+ critical, \d+ high, `)
+// disclosingLine starts each list of vulnerabilities in a description, and the note that implies an exploit. It cannot match text from a
+// report, which never starts a line.
+var disclosingLine = regexp.MustCompile(`(?m)^(\d+ critical, \d+ high, |\*\*The image reaches the minimum age )`)
 
-// NamesVulnerabilities reports whether Candor's part of a description lists vulnerabilities.
+// NamesVulnerabilities reports whether Candor's part of a description lists vulnerabilities, or implies an exploit.
 func NamesVulnerabilities(body string) bool {
 	own, _ := splitBody(body)
-	return severitiesLine.MatchString(own)
+	return disclosingLine.MatchString(own)
 }
 
 // RedactedBody returns a description without Candor's text, for a pull request that closes before it could be revised.

@@ -51,7 +51,7 @@ func (d Description) nameUpdate(c *candorv1alpha1.Candidate) string {
 func (d Description) writeSummary(b *strings.Builder) {
 	p := d.Update.Status.Offer()
 	subject := d.nameUpdate(p)
-	if note := describeEarlyUpdate(p); note != "" {
+	if note := d.describeEarlyUpdate(p); note != "" {
 		fmt.Fprintf(b, "**%s**\n\n", note)
 	}
 	if note := d.describeUnconfirmed(p); note != "" {

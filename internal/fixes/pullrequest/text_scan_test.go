@@ -25,7 +25,7 @@ func TestATextStatesTheAgeOfTheImage(t *testing.T) {
 	} {
 		g, c := NewWithT(t), &candorv1alpha1.Candidate{}
 		g.Expect(yaml.UnmarshalStrict([]byte("{verdict: Better, scanTime: '2026-12-01T12:00:00Z', "+fields+"}"), c)).To(Succeed())
-		g.Expect(describeEarlyUpdate(c)+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
+		g.Expect(Description{}.describeEarlyUpdate(c)+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
 	}
 }
 

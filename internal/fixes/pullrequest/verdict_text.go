@@ -75,7 +75,7 @@ func describeGroup(rows []*judgment.Row, omitVulnerabilities bool) string {
 		scan := "Candor has not compared this version with the running one."
 		if c := r.Candidate; r.IsScanned {
 			d := Description{Update: r.Update, OmitVulnerabilities: omitVulnerabilities}
-			scan = joinSentences(d.describeEffect(c, "It"), describeEarlyUpdate(c), d.describeScan(c))
+			scan = joinSentences(d.describeEffect(c, "It"), d.describeEarlyUpdate(c), d.describeScan(c))
 			writeHarms(&notes, c)
 			d.writeNotCompared(&notes, c)
 		}
@@ -103,7 +103,7 @@ func (e imageComment) describe() string {
 
 	var b strings.Builder
 	c := e.row.Candidate
-	fmt.Fprintln(&b, joinSentences(step, e.describeEffect(c, e.nameUpdate(c)), e.describeAlternative(), describeEarlyUpdate(c)))
+	fmt.Fprintln(&b, joinSentences(step, e.describeEffect(c, e.nameUpdate(c)), e.describeAlternative(), e.describeEarlyUpdate(c)))
 	writeHarms(&b, c)
 	e.writeSet(&b, "Added", c.Added, false)
 	e.writeNotCompared(&b, c)
@@ -183,9 +183,9 @@ func (e imageComment) describeAlternative() string {
 	}
 }
 
-// describeEarlyUpdate names no exploit, because the repository can be public.
-func describeEarlyUpdate(c *candorv1alpha1.Candidate) string {
-	if !imageupdate.IsProposedEarly(c) {
+// describeEarlyUpdate is omitted with the vulnerabilities, because only the fix for an exploit skips the minimum age.
+func (d Description) describeEarlyUpdate(c *candorv1alpha1.Candidate) string {
+	if d.OmitVulnerabilities || !imageupdate.IsProposedEarly(c) {
 		return ""
 	}
 	return "The image reaches the minimum age only on " + c.MinimumAgeTime.UTC().Format(minuteLayout) + ", but the update is too urgent to wait."
