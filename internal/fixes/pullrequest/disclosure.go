@@ -98,7 +98,7 @@ func (f Facts) mustReadDisclosure() bool {
 		return false
 	}
 
-	wasPrivate := DisclosureByPolicy(f.Settings) == "" && f.Now.Sub(f.Record.LastPrivateTime.Time) < privateLifetime
+	wasPrivate := !f.IsRetry && DisclosureByPolicy(f.Settings) == "" && f.Now.Sub(f.Record.LastPrivateTime.Time) < privateLifetime
 	return !wasPrivate && NamesVulnerabilities(f.Pull.Body)
 }
 

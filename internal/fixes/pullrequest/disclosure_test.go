@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
@@ -30,4 +31,18 @@ func TestPublicTextIsTheSameWithAndWithoutAnExploit(t *testing.T) {
 	g.Expect(write(1, false)).To(HaveEach(ContainSubstring("too urgent to wait")))
 	g.Expect(NamesVulnerabilities(write(1, true)[0])).To(BeFalse())
 	g.Expect(NamesVulnerabilities("**The image reaches the minimum age only on 2033-05-18 03:33 UTC")).To(BeTrue(), "from an earlier version")
+}
+
+func TestARetryReadsTheVisibilityAgain(t *testing.T) {
+	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
+	f.Pull = &forge.PullRequest{State: forge.Open, Body: "0 critical, 1 high, 0 medium"}
+	f.Record.LastPrivateTime = metav1.NewTime(f.Now)
+	g.Expect(Next(f).Action).NotTo(Equal(ReadDisclosure))
+
+	f.IsRetry = true
+	g.Expect(Next(f).Action).To(Equal(ReadDisclosure))
+
+	f.Disclosure = OmittedAsPublic
+	found(&f)
+	g.Expect(Next(f).Action).To(Equal(Revise))
 }

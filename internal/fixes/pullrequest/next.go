@@ -35,6 +35,8 @@ type Facts struct {
 	Siblings []*candorv1alpha1.ImageUpdate
 	// IsWoken is true if a sibling has seen a change to a pull request that names this image.
 	IsWoken bool
+	// IsRetry is true if the check may be the result of the retry annotation, and so must not rely on earlier responses.
+	IsRetry bool
 
 	// Base is nil before Connect.
 	Base *Base

@@ -108,6 +108,7 @@ func (c *check) facts() pullrequest.Facts {
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, Disclosure: c.disclosure, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
 		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Cluster: c.Cluster,
+		IsRetry: c.isRetry(),
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result
@@ -168,11 +169,14 @@ func (c *check) perform(ctx context.Context, step pullrequest.Decision) error {
 // isRoutine reports whether the check can use the responses that other checks have recently received. The first checks come all at once,
 // and most of them find no proposal, or one that must wait.
 func (c *check) isRoutine() bool {
-	isRetry := c.update.Annotations[candorv1alpha1.AnnotationRetry] != ""
 	onlySearches := pullrequest.Proposal(c.update) == nil && !c.record.IsOpen()
 	joinsBacklog := c.record.State == "" && !c.update.Spec.Urgency.Exploited
 	canShare := onlySearches || joinsBacklog
-	return c.isPeriodic || (canShare && !isRetry)
+	return c.isPeriodic || (canShare && !c.isRetry())
+}
+
+func (c *check) isRetry() bool {
+	return !c.isPeriodic && c.update.Annotations[candorv1alpha1.AnnotationRetry] != ""
 }
 
 // connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
