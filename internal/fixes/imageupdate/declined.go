@@ -76,17 +76,24 @@ func FindDeclinedFix(status *candorv1alpha1.ImageUpdateStatus, offer *candorv1al
 	return fix
 }
 
-// DescribeDecline returns why Candor does not propose a candidate that pr declines, and how to take it after all. pr is u's
-// status.pullRequest, or a newer reading of it.
+// DescribeDecline returns why Candor does not propose a candidate that pr declines, and how to take it unless it has failed. pr is
+// u's status.pullRequest, or a newer reading of it.
 func DescribeDecline(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) string {
-	const format = "%s, so Candor does not propose this version again. To take the update after all, %s."
+	const format = "%s, so Candor does not propose this version again. %s."
 	d := DeclineFor(pr, c)
 
 	cause := fmt.Sprintf("A user %s the pull request for %s", nameRefusal(d), d.Version)
 	if c.Rollback != nil {
 		cause = DescribeRollback(c.Rollback)
 	}
-	return fmt.Sprintf(format, cause, describeUndoing(u, pr, c))
+	if hasFailed(c) {
+		return fmt.Sprintf(format, cause, "Take a later release, because "+DescribeBadResult(c.RolloutResult))
+	}
+	return fmt.Sprintf(format, cause, "To take the update after all, "+describeUndoing(u, pr, c))
+}
+
+func hasFailed(c *candorv1alpha1.Candidate) bool {
+	return c.RolloutResult != nil && c.RolloutResult.State == candorv1alpha1.RolloutFailed
 }
 
 // DescribeEarlierDecline returns a sentence about a result of FindObjectingDecline.
@@ -102,6 +109,9 @@ func DescribeDeclinedFix(u *candorv1alpha1.ImageUpdate, offer *candorv1alpha1.Ca
 	fix := FindDeclinedFix(&u.Status, offer)
 	if fix == nil {
 		return ""
+	}
+	if hasFailed(fix) {
+		return fmt.Sprintf("The declined version %s removes more exploited vulnerabilities, but %s.", fix.Version(), DescribeBadResult(fix.RolloutResult))
 	}
 
 	remedy := describeUndoing(u, u.Status.PullRequest, fix)

@@ -29,9 +29,11 @@ func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 	return step
 }
 
-// describeAge returns a warning if c is younger than the minimum age, but does not wait.
-func describeAge(c *candorv1alpha1.Candidate) Sentences {
-	if !imageupdate.IsProposedEarly(c) {
+// describeAge returns a warning if the Candidate is younger than the minimum age, but does not wait. The warning would read as a
+// recommendation of a version that was declined or has failed.
+func describeAge(s Step) Sentences {
+	isAdvisedAgainst := s.State == Declined || s.Failure != nil || imageupdate.HasBadRollout(s.Candidate)
+	if isAdvisedAgainst || !imageupdate.IsProposedEarly(s.Candidate) {
 		return nil
 	}
 	return say(RoleWarning, own("The image is new"), own(", and has not reached the minimum age, but it removes an exploited vulnerability."))

@@ -59,3 +59,24 @@ func TestEachStepLinksADeclinedFixForAnExploit(t *testing.T) {
 		}
 	}
 }
+
+func TestNoStepRecommendsAVersionThatHasFailed(t *testing.T) {
+	const (
+		young    = "{tag: v3, verdict: Better, removed: {total: 1, exploited: 1}, minimumAgeTime: '2036-01-01T00:00:00Z'"
+		failed   = young + ", rolloutResult: {state: Failed}}"
+		reverted = ", pullRequest: {state: Reverted, url: pull/3, tag: v3, declinedTags: [v3]}"
+	)
+
+	g := NewWithT(t)
+	g.Expect(Of(parseUpdate(t, "proposal: "+young+"}")).Describe(noon)).To(ContainSubstring("The image is new"))
+	g.Expect(Of(parseUpdate(t, "proposal: "+young+"}"+reverted)).Describe(noon)).To(HaveSuffix("apply pull/3 again."))
+
+	for _, status := range []string{
+		"proposal: " + failed,
+		"proposal: " + failed + reverted,
+		"proposal: {tag: v2, verdict: Better}, candidates: [" + failed + "]" + reverted,
+	} {
+		text := Of(parseUpdate(t, status)).Describe(noon)
+		g.Expect(text).To(And(ContainSubstring("has failed in this namespace"), Not(MatchRegexp("apply|To take|image is new"))), status)
+	}
+}

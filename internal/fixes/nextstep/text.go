@@ -92,7 +92,7 @@ func listNotes(u *candorv1alpha1.ImageUpdate, s Step) Sentences {
 		describeFurtherAdvice(u, s),
 		describeEarlierRollback(u, s),
 		describeRolloutResult(s),
-		describeAge(s.Candidate),
+		describeAge(s),
 		describeLeft(s.Candidate),
 		describeBlindSpots(s.Candidate),
 		say(RoleDetail, quote(imageupdate.DescribeUnavailable(&u.Status))),
