@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
@@ -15,9 +16,10 @@ import (
 
 // A chat sink that has received a proposal in a message of its own hears at once that the version has failed. So does any
 // chat sink if that version is the fix for a new exploit. Other failures wait for the daily message. Both kinds of message record the same
-// followUp, so neither repeats the other.
+// followUp, so neither repeats the other. The request to merge an open pull request is taken back in the same way if another namespace has
+// failed with its version, or has gone back from it.
 
-// failurePrefix starts the state of a failed rollout. No hash has that character.
+// failurePrefix starts the state of a failed rollout, and of a discredited pull request. No hash has that character.
 const failurePrefix = "!"
 
 // failureSubject is the same for all images of a Helm release.
@@ -33,11 +35,37 @@ func failureRecord(u *candorv1alpha1.ImageUpdate, step nextstep.Step) stepRecord
 	return stepRecord{failureSubject(u, step.Failure), (failurePrefix + hash(step.Correction))[:stateLength]}
 }
 
+// isDiscredited reports whether the step's pull request is open, and sets a version that has failed or was taken back.
+func isDiscredited(step nextstep.Step) bool {
+	return step.PullRequest != "" && imageupdate.HasBadRollout(step.Candidate)
+}
+
+// listDiscredited returns the pull requests that a message of its own has asked the sink to merge, and that it does not know to be discredited.
+func (r *recipient) listDiscredited(received stepRecords) []followUp {
+	var list []followUp
+	for i := range r.Updates {
+		u := &r.Updates[i]
+		if !imageupdate.HasBadRollout(imageupdate.WithLinkedOffer(u).Status.Offer()) {
+			continue
+		}
+
+		// A failure in the own namespace has its own message, once Candor has seen the merge.
+		step := nextstep.Of(u)
+		if !isDiscredited(step) || !step.Candidate.RolloutResult.OtherNamespace || !isNotified(u, step.Candidate, r.Updates, r.key) {
+			continue
+		}
+		if f := r.newFollowUp(u, step, received); !strings.HasPrefix(received.stateOf(f.subject), failurePrefix) {
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
 // addFailures adds the messages about the failed rollouts that a chat sink must hear of at once.
 func (r *recipient) addFailures(plan *Plan) {
 	received := parseStepRecords(r.status.NotifiedSteps)
 
-	var due []followUp
+	due := r.listDiscredited(received)
 	for i := range r.Updates {
 		u := &r.Updates[i]
 		failure := rollout.FindFailure(u)

@@ -66,6 +66,40 @@ func TestChatHearsOfAFailureAsFastAsItWasAskedForTheMerge(t *testing.T) {
 	}
 }
 
+func TestChatHearsThatAPullRequestNeedsAReviewAsFastAsItWasAskedForTheMerge(t *testing.T) {
+	for name, test := range map[string]struct {
+		state    candorv1alpha1.RolloutState
+		isAtOnce bool
+	}{
+		"a failure elsewhere":     {candorv1alpha1.RolloutFailed, true},
+		"a revert elsewhere":      {candorv1alpha1.RolloutTakenBack, true},
+		"a proposal in a summary": {candorv1alpha1.RolloutFailed, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newBusyChannel(t)
+			u := s.propose("search", 7)
+			s.Expect(s.textAfter(day)).To(ContainSubstring(firstPull))
+
+			u.Status.Proposal.RolloutResult = &candorv1alpha1.RolloutResult{State: test.state, OtherNamespace: true}
+			review := match.Substrings(firstPull, "another namespace")
+			if test.isAtOnce {
+				s.Expect(s.textAfter(time.Minute)).To(And(ContainSubstring("1 image update to review"), review))
+			} else {
+				u.Status.NotifiedDigests = nil
+				s.Expect(s.textAfter(time.Minute)).NotTo(ContainSubstring("1 image update to review"))
+			}
+			s.Expect(s.textAfter(time.Minute)).To(BeEmpty())
+			s.Expect(s.textAfter(day)).NotTo(ContainSubstring("another namespace"))
+
+			u.Status.Candidates = append(u.Status.Candidates, candorv1alpha1.Candidate{
+				Tag: "99.0.0", Verdict: candorv1alpha1.VerdictBetter, Removed: u.Status.Proposal.Removed, Added: &candorv1alpha1.VulnerabilitySet{},
+			})
+			s.Expect(s.textAfter(time.Minute)).To(BeEmpty())
+			s.Expect(s.textAfter(day)).To(And(review, ContainSubstring("99.0.0")))
+		})
+	}
+}
+
 func TestASuccessElsewhereCausesNoMessage(t *testing.T) {
 	s := newBusyChannel(t)
 	u := s.propose("search", 7)

@@ -31,7 +31,7 @@ type followUp struct {
 	update  types.UID
 	todo    sinkformat.Todo
 	urgency urgency.Group
-	// isEnding is true for a pull request with a defect, a failed rollout, a declined fix of an exploit, and a withdrawn proposal.
+	// isEnding is true for a defective or discredited pull request, a failed rollout, a declined fix of an exploit, and a withdrawn proposal.
 	isEnding bool
 	// awaitsPerson is true if a person can take the step now.
 	awaitsPerson bool
@@ -121,11 +121,14 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 		state += "unconfirmed"
 	}
 	f.stepRecord = stepRecord{subjectOf(u, step.Candidate), hash(state)[:stateLength]}
-	if step.Failure != nil {
+	switch {
+	case step.Failure != nil:
 		f.stepRecord = failureRecord(u, step)
+	case isDiscredited(step):
+		f.state = (failurePrefix + hash(step.PullRequest, string(defect), step.Correction))[:stateLength]
 	}
 
-	f.isEnding = defect != "" || step.Failure != nil || isDeclinedExploitFix(step)
+	f.isEnding = defect != "" || step.Failure != nil || isDiscredited(step) || isDeclinedExploitFix(step)
 	f.awaitsPerson = awaitsPerson(step)
 	f.isUrgent = f.awaitsPerson && r.isForNewExploit(u, step)
 	f.isAnnounced = r.hasReceived(u, step.Candidate, received)

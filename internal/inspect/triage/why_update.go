@@ -44,7 +44,7 @@ func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUp
 	var all []happening
 	for i := range updates {
 		if u := &updates[i]; isUpdateOf(u, f) {
-			all = slices.Concat(all, listPullRequests(u), listRollouts(u, f))
+			all = slices.Concat(all, listPullRequests(u), listRollouts(u, f), listBadResults(u))
 		}
 	}
 
@@ -115,6 +115,18 @@ func listRollouts(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) []ha
 		if r.Container.Finding == f.Name {
 			add(r.FailureTime, "Failed", fmt.Sprintf("The rollout of %s failed, because %s.", r.Version(), rollout.DescribeCause(r.Cause)))
 			add(r.ReadyTime, "Deployed", fmt.Sprintf("All Pods were ready with %s.", r.Version()))
+		}
+	}
+	return list
+}
+
+// listBadResults returns the versions that another namespace has failed with, or has taken back.
+func listBadResults(u *candorv1alpha1.ImageUpdate) []happening {
+	var list []happening
+	for i := range u.Status.Candidates {
+		if c := &u.Status.Candidates[i]; imageupdate.HasBadRollout(c) && c.RolloutResult.OtherNamespace {
+			text := fmt.Sprintf("The update to %s needs a review, because %s.", c.Version(), imageupdate.DescribeBadResult(c.RolloutResult))
+			list = append(list, happening{time: c.RolloutResult.Time.Time, name: "Objection", text: text})
 		}
 	}
 	return list

@@ -39,6 +39,12 @@ func TestTheStepsTellWhatBecameOfAnUpdate(t *testing.T) {
 			update: "status: {pullRequestHistory: [" + merged + "], rollouts: [" + rollout("web", "readyTime") + "]}",
 			want:   []string{"Proposed 14h ago pull/1", "Merged 13h ago pull/1", "Deployed 12h ago"},
 		},
+		"a failure elsewhere": {
+			update: listed + "status: {pullRequestHistory: [" + event("Open", 14) + "], candidates: [" +
+				"{tag: 1.0.1, rolloutResult: {state: Failed, otherNamespace: true, time: " + ago(12) + "}}, " +
+				"{tag: 1.0.2, rolloutResult: {state: Running, otherNamespace: true}}, {tag: 1.0.3, rolloutResult: {state: Failed}}]}",
+			want: []string{"Proposed 14h ago pull/1", "Objection 12h ago"},
+		},
 		"a status without a history": {
 			update: listed + "status: {pullRequest: {state: Open, url: pull/2, declinedPullRequests: [{url: pull/1}]}}",
 			want:   []string{"Declined yes pull/1", "Proposed yes pull/2"},

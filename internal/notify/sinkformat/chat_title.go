@@ -32,7 +32,7 @@ func (m Message) title() string {
 	case m.Kind == KindBudgetExhausted:
 		return m.withCluster("LLM budget exhausted in " + m.scope())
 	case m.Kind == KindUpdates && len(m.Steps) > 0:
-		return m.withCluster(findings.FormatCount(len(m.Steps), "image update") + " failed in " + scope)
+		return m.withCluster(m.describeFailures() + " in " + scope)
 	case m.Kind == KindUpdates:
 		return m.withCluster(m.describeProposals() + " in " + scope)
 	case m.Kind == KindSummary:
@@ -452,4 +452,19 @@ func (m Message) describeProposals() string {
 	default:
 		return text
 	}
+}
+
+// describeFailures counts the failed rollouts among m's Steps. The other Steps are pull requests that need a review because of a rollout.
+func (m Message) describeFailures() string {
+	failed := 0
+	for _, step := range m.Steps {
+		if step.Update.Failure != nil {
+			failed++
+		}
+	}
+
+	if failed == 0 {
+		return findings.FormatCount(len(m.Steps), "image update") + " to review"
+	}
+	return findings.FormatCount(failed, "image update") + " failed"
 }

@@ -46,7 +46,7 @@ func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-// describeUpdates returns the sections for m's image updates. Its Steps are the updates whose rollout has failed.
+// describeUpdates returns the sections for m's image updates. Its Steps are the updates whose rollout has failed, here or in another namespace.
 func (m Message) describeUpdates(maxItems int) []section {
 	sections := m.describeWithdrawals()
 	for _, failed := range m.Steps {
