@@ -83,6 +83,25 @@ func (d Description) writeObjections(b *strings.Builder) {
 	if sentences := listObjections(d.Update, &record, d.Update.Status.Offer()); len(sentences) > 0 {
 		b.WriteString(formatObjections(sentences) + "\n\n")
 	}
+	if text := describeCorrection(d.Update, d.Update.Status.Offer()); text != "" {
+		b.WriteString(text + "\n\n")
+	}
+}
+
+// describeCorrection names the release to take instead of one that has failed or was taken back. c can be nil. The text claims no verdict,
+// so that it can stay while that release's scan is repeated.
+func describeCorrection(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	if !imageupdate.HasBadRollout(c) {
+		return ""
+	}
+	if later := rollout.FindLaterRelease(u, c); later != nil {
+		return "To get a pull request for a later release, such as " + code(later.Version()) + ", close this one."
+	}
+	return ""
+}
+
+func lacksCorrection(u *candorv1alpha1.ImageUpdate, r *Record, own string) bool {
+	return !strings.Contains(own, describeCorrection(u, imageupdate.FindVersion(u, r.Tag)))
 }
 
 // writeRunning states since when another namespace has been running the version.

@@ -51,6 +51,26 @@ func TestADescriptionStatesEachReasonForAReview(t *testing.T) {
 	}
 }
 
+func TestTheCorrectedReleaseCostsOneEdit(t *testing.T) {
+	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
+	f.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "1.0.6", Verdict: candorv1alpha1.VerdictBetter}}
+	g.Expect(describe(f)).NotTo(ContainSubstring("1.0.6"))
+
+	later := &f.Update.Status.Candidates[0]
+	later.Verdict = ""
+	rolledOutElsewhere(candorv1alpha1.RolloutFailed, 0)(&f)
+	before := describe(f)
+
+	later.Verdict = candorv1alpha1.VerdictBetter
+	edited := describe(f)
+	g.Expect(edited).To(ContainSubstring("such as `1.0.6`, close this one"))
+	g.Expect(HasOutdatedNotes(f.Update, f.Record, before)).To(BeTrue())
+	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+
+	later.Verdict = ""
+	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse(), "during a rescan")
+}
+
 func TestASuccessElsewhereCostsOneEdit(t *testing.T) {
 	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
 	before := describe(f)

@@ -27,7 +27,8 @@ func obstacleMarker(u *candorv1alpha1.ImageUpdate) string {
 // obstacle, the objections, or the rollout in another namespace.
 func HasOutdatedNotes(u *candorv1alpha1.ImageUpdate, r Record, body string) bool {
 	own, _ := splitBody(body)
-	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksRunning(u, &r, own)
+	lacksNews := lacksRunning(u, &r, own) || lacksCorrection(u, &r, own)
+	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksNews
 }
 
 func (f Facts) mustReviseNotes() bool {
