@@ -4,6 +4,8 @@
 package findings_test
 
 import (
+	"fmt"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -32,6 +34,26 @@ var _ = Describe("Suppressions", func() {
 		t.Scan(ctx, "web", builder.Vulnerabilities(4, "HIGH"))
 		Eventually(Condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("False/SuppressionEnded"))
 		Eventually(Condition(ctx, s, candorv1alpha1.ConditionReady)).Should(Equal("True/NoMatch"), "GitOps tools wait for Ready")
+	})
+
+	It("count a Finding whose evidence has no room for their names", func(ctx SpecContext) {
+		t := NewTeam(ctx)
+		var entries []any
+		var last *candorv1alpha1.Suppression
+		for n := range 7 {
+			id := fmt.Sprint("CVE-2026-", n)
+			entries = append(entries, builder.Vulnerability(id, "openssl", "HIGH"))
+			last = builder.Suppression(t.Name, fmt.Sprint(strings.Repeat("a", 250), n), "", func(s *candorv1alpha1.Suppression) {
+				s.Spec.VulnerabilityIDs = []string{id}
+			})
+			t.Apply(ctx, last)
+		}
+		t.Scan(ctx, "web", entries)
+		Eventually(Condition(ctx, last, candorv1alpha1.ConditionReady)).Should(Equal("True/Active"))
+		Expect(t.SuppressedBy(ctx, "web")()).NotTo(ContainElement(last.Name))
+
+		t.Fix(ctx, "web", entries[:6])
+		Eventually(Condition(ctx, last, candorv1alpha1.ConditionReady)).Should(Equal("True/NoMatch"))
 	})
 
 	It("suppress individual entries without changing the fingerprint", func(ctx SpecContext) {
