@@ -19,11 +19,11 @@ import (
 func TestEveryRuleThatHidesAnEntryIsListed(t *testing.T) {
 	at := time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)
 	for name, test := range map[string]struct {
-		reason  string
-		hasRoom bool
+		reason       string
+		unattributed int
 	}{
-		"the history names all rules": {"Not reachable", true},
-		"the history is full":         {strings.Repeat("x", 1024), false},
+		"the history names all rules": {"Not reachable", 0},
+		"the history is full":         {strings.Repeat("x", 1024), 500},
 	} {
 		var list []suppression.Rule
 		items, applied := map[string]Item{}, Applied{}
@@ -44,7 +44,7 @@ func TestEveryRuleThatHidesAnEntryIsListed(t *testing.T) {
 		f := &candorv1alpha1.Finding{Spec: candorv1alpha1.FindingSpec{History: h, Evidence: &candorv1alpha1.Evidence{SuppressedBy: []string{list[0].Name}}}}
 
 		g := NewWithT(t)
-		g.Expect(len(HidingOf(f).UnattributedIDs) == 0).To(Equal(test.hasRoom), name)
+		g.Expect(HidingOf(f).UnattributedIDs).To(HaveLen(test.unattributed), name)
 		for range 3 { // The second and third rounds have a cached Finding.
 			g.Expect(ListSuppressing(rules, f, at)).To(And(HaveLen(500), Not(ContainElement(HaveField("Name", "unused")))), name)
 			h.Exceptions = ShrinkExceptions(f)

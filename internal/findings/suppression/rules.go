@@ -50,18 +50,21 @@ func NewRules(resources Resources, maxAge time.Duration) Rules {
 
 var kinds = []string{KindSuppression, KindClusterSuppression, KindVEXSource}
 
+// Compare orders rules as Rules does.
+func Compare(a, b *Rule) int {
+	if a.Kind != b.Kind {
+		return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind))
+	}
+	return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+}
+
 // RulesOf returns a set of the given rules.
 func RulesOf(list ...Rule) Rules {
 	sorted := make([]*Rule, len(list))
 	for i := range list {
 		sorted[i] = &list[i]
 	}
-	slices.SortFunc(sorted, func(a, b *Rule) int {
-		if a.Kind != b.Kind {
-			return cmp.Compare(slices.Index(kinds, a.Kind), slices.Index(kinds, b.Kind))
-		}
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
-	})
+	slices.SortFunc(sorted, Compare)
 
 	var rules Rules
 	var last *index

@@ -76,10 +76,8 @@ func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replac
 			facts = append(facts, v.ID)
 		}
 	}
-	for rule := range o.Rules.All() {
-		if o.canChangeVerdict(rule, c, replacements) {
-			facts = append(facts, encodeSelection(rule))
-		}
+	for _, rule := range o.listDecidingRules(c, replacements) {
+		facts = append(facts, encodeSelection(rule))
 	}
 	if len(facts) == 0 {
 		return ""
@@ -87,14 +85,27 @@ func (o Outlook) AdditionsHash(c candorv1alpha1.Candidate, replacements []Replac
 	return Hash(facts...)
 }
 
-// canChangeVerdict reports whether a rule may suppress one of c's additions. A rule for whole Findings accepts no single vulnerability.
-func (o Outlook) canChangeVerdict(rule *suppression.Rule, c candorv1alpha1.Candidate, replacements []Replacement) bool {
-	if !DependsOnSuppressions(c) || !rule.IsActive(o.Now) || rule.SelectsWholeFindings() {
-		return false
+// listDecidingRules returns the rules that may suppress one of c's additions. A rule for whole Findings accepts no single vulnerability.
+func (o Outlook) listDecidingRules(c candorv1alpha1.Candidate, replacements []Replacement) []*suppression.Rule {
+	if !DependsOnSuppressions(c) {
+		return nil
 	}
-	isConcerned := func(v candorv1alpha1.Vulnerability) bool { return rule.Concerns(v.ID, v.Package) }
-	isSelected := func(r Replacement) bool { return slices.ContainsFunc(o.predictFindings(r), rule.Selects) }
-	return slices.ContainsFunc(listAdditions(c), isConcerned) && slices.ContainsFunc(replacements, isSelected)
+
+	var added []findings.Entry
+	for _, v := range listAdditions(c) {
+		added = append(added, findings.Entry{ID: v.ID, Package: v.Package})
+	}
+	var rules []*suppression.Rule
+	for _, r := range replacements {
+		for _, f := range o.predictFindings(r) {
+			rules = append(rules, o.Rules.Selecting(f, added, o.Now)...)
+		}
+	}
+	slices.SortFunc(rules, suppression.Compare)
+
+	return slices.DeleteFunc(slices.Compact(rules), func(rule *suppression.Rule) bool {
+		return rule.SelectsWholeFindings() || !slices.ContainsFunc(added, func(e findings.Entry) bool { return rule.Concerns(e.ID, e.Package) })
+	})
 }
 
 // encodeSelection omits a rule's reason and expiration, so that a renewal costs no scan.
