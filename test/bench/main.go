@@ -32,6 +32,10 @@ type size struct {
 	collectors int
 	// closed is the number of Findings of deleted workloads. If it is set, only their cost is measured.
 	closed int
+	// rules is the number of ClusterSuppressions whose cost is measured after all other steps.
+	rules int
+	// weeks is the age that the histories get after the first start.
+	weeks int
 	// teams is the number of owners. If it is 0, Findings have none.
 	teams int
 	// affected is the number of workloads that the database update changes.
@@ -90,6 +94,16 @@ func (s size) validate() error {
 	if s.closed > 0 && !isPlainRealistic {
 		return fmt.Errorf("--closed requires --data=%s, and excludes --fixes and --teams", realistic)
 	}
+	if s.rules != 0 && s.rules < fewRules+newRules {
+		return fmt.Errorf("--rules=%d: must be 0, or at least %d", s.rules, fewRules+newRules)
+	}
+	if s.weeks < 0 || s.weeks > 0 && s.data != realistic {
+		return fmt.Errorf("--weeks must not be negative, and requires --data=%s", realistic)
+	}
+	hasOwnSteps := s.closed > 0 || s.collectors > 0 || s.restarts != ""
+	if s.rules+s.weeks > 0 && hasOwnSteps {
+		return errors.New("--rules and --weeks exclude --closed, --collectors and --restarts")
+	}
 	if s.hasCoverage && s.data != realistic {
 		return fmt.Errorf("--coverage requires --data=%s, because the other data has no Pods", realistic)
 	}
@@ -139,6 +153,8 @@ func main() {
 	flag.IntVar(&s.collectors, "collectors", 0, "number of collectors in Fleet Management; 0 selects the benchmark for Findings")
 	flag.IntVar(&s.affected, "affected", 5000, "number of workloads that the database step changes")
 	flag.IntVar(&s.closed, "closed", 0, "number of Findings of deleted workloads to add; measures only their memory and storage")
+	flag.IntVar(&s.rules, "rules", 0, "number of ClusterSuppressions that match nothing; finally measures a restart and one new rule with them")
+	flag.IntVar(&s.weeks, "weeks", 0, "with --data=realistic, age of the Findings' histories in all steps after the first start")
 	flag.IntVar(&s.teams, "teams", 0, "number of teams that own the workloads; in the database step, each has a sink in the ClusterSignalPolicy")
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
@@ -259,6 +275,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 		add(hasBaseline || round == 0, "first start: process all reports", b.firstStart)
 	}
 	add(s.includes("updates") || s.hasClusterPolicy(), "notifications: send a summary to each sink", b.waitForSummaries)
+	add(s.weeks > 0, "load: aged histories", b.ageHistories)
 	add(s.includes("restart"), "restart: process unchanged reports", b.restart)
 	add(s.data == overload, "overload: add a CRITICAL vulnerability", b.checkOverload)
 	add(s.includes("rescan"), "rescan: delete and recreate all reports", b.recreateReports)
@@ -272,6 +289,9 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("catalog"), "catalog: add a CVE that all workloads have", b.addToCatalog)
 	add(s.includes("idle"), "settle: wait for the last writes", b.waitUntilSettled)
 	add(s.includes("idle"), "idle: change nothing", b.idle)
+	if s.rules > 0 {
+		steps = append(steps, b.ruleSteps()...)
+	}
 	if s.closed > 0 {
 		steps = b.closedSteps()
 	}
