@@ -105,6 +105,8 @@ type entryGroup struct {
 	Advisory    triage.Advisory
 	Rank        findings.Rank
 	IsExploited bool
+	// Title is set for an ID that is no vulnerability, if all rows agree on it.
+	Title string
 	// Rows counts the rows, and Late those that were overdue at the end of the period or when they were closed.
 	Rows, Late                 int
 	FirstSeen, Due, Closed     dateRange
@@ -187,9 +189,13 @@ func (g *entryGroup) add(d *triage.Detail, workload string, end time.Time) {
 	}
 	for _, entry := range d.Entries {
 		g.Packages = triage.AddName(g.Packages, entry.Package)
-		if !d.IsVulnerability {
-			g.Advisory.Title = cmp.Or(g.Advisory.Title, entry.Title)
+	}
+	if !d.IsVulnerability && len(d.Entries) > 0 {
+		title := cmp.Or(d.Entries[0].Title, d.Entries[0].Message)
+		if g.Rows > 1 && title != g.Title { // A message can be about one resource.
+			title = ""
 		}
+		g.Title = title
 	}
 	for _, decision := range d.Decisions {
 		g.Rules = triage.AddName(g.Rules, decision.Source)
@@ -218,8 +224,6 @@ func (e *Export) keepMostUrgent(list *entryList) {
 	list.Groups, list.Omitted = list.Groups[:min(len(list.Groups), maxReportRows)], list.Rows
 	for _, g := range list.Groups {
 		list.Omitted -= g.Rows
-		title := g.Advisory.Title
 		g.Advisory = e.view.Advisory(g.ID)
-		g.Advisory.Title = cmp.Or(g.Advisory.Title, title)
 	}
 }

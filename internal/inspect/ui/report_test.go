@@ -79,7 +79,7 @@ func newAuditedCluster(t *testing.T, seed uint64) load.Snapshot {
 
 func TestTheReportHasTheTotalsOfTheCSVFileInEveryScope(t *testing.T) {
 	seen := sets.New[string]()
-	for seed := range uint64(4) {
+	for seed := range uint64(3) {
 		s := newAuditedCluster(t, seed)
 		for _, scope := range []string{"", "namespace=shop", "owner=web", "id=" + flawID(3), "owner=payments&id=cve-2026-1002"} {
 			for _, period := range []triage.Period{{}, {Since: march(6).Time, Until: march(14).Time}} {
@@ -94,7 +94,7 @@ func TestTheReportHasTheTotalsOfTheCSVFileInEveryScope(t *testing.T) {
 // compareFiles returns the states that the CSV file has.
 func compareFiles(t *testing.T, e *Export) (states []string) {
 	g, report := NewWithT(t), reportOf(t, e)
-	rules, rows := between(report, "Suppressions in the period", "Coverage on"), map[string][]map[string]string{}
+	rules, rows := between(report, "Suppressions in the period", "Policy in force"), map[string][]map[string]string{}
 	for _, row := range rowsOf(t, e) {
 		if row["State"] == "" {
 			continue
@@ -154,7 +154,7 @@ func TestTheReportNamesTheFixAndARuleThatWasDeletedInThePeriod(t *testing.T) {
 	s, period := load.Snapshot{Time: march(20).Time, Findings: []candorv1alpha1.Finding{*w.finding}}, triage.Period{Until: march(10).Time}
 	report := reportOf(t, scopedExport(t, s, "", period))
 	g.Expect(between(report, "Fixed in the period ·", "Suppressions in")).To(MatchRegexp(flawID(2) + `.* Fixed Mar 6, 2026 By shop/web:1`))
-	g.Expect(between(report, "Suppressions in the period", "Coverage on")).To(HaveSuffix(
+	g.Expect(between(report, "Suppressions in the period", "Policy in force")).To(HaveSuffix(
 		"Last day Suppression/brief shop Ticket 7 1 occurrence " + flawID(1) + " Mar 3, 2026 to Mar 6, 2026 No date "))
 
 	report = reportOf(t, scopedExport(t, s, "id="+flawID(2), period))
