@@ -19,7 +19,7 @@ const (
 	RoleAction Role = iota
 	// RoleWarning says what stays exploited, what must not be merged, or what was not compared.
 	RoleWarning
-	// RoleFix names another release that a scan supports, such as one that removes an exploit.
+	// RoleFix names another release that a scan supports, such as one that removes an exploit, or says that a release works elsewhere.
 	RoleFix
 	// RoleDetail is for a cause, or a release that was not scanned. Fit keeps it if there is room.
 	RoleDetail

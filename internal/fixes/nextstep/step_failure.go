@@ -77,7 +77,7 @@ func describeRolloutResult(s Step) Sentences {
 	case s.State == Declined, s.Failure != nil:
 		return nil
 	case !imageupdate.HasBadRollout(c):
-		return say(RoleDetail, own(rollout.DescribeRunning(c)))
+		return say(RoleFix, own(rollout.DescribeRunning(c)))
 	case s.Reason == string(candorv1alpha1.ObjectionRolloutFailed), s.Reason == string(candorv1alpha1.ObjectionTakenBack):
 		return nil
 	default:

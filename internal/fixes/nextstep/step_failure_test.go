@@ -60,3 +60,11 @@ func TestTheStepFollowsWhatTheClusterHasShown(t *testing.T) {
 		NewWithT(t).Expect(step.State).To(Equal(test.state), name)
 	}
 }
+
+func TestAShortStepKeepsWhatTheClusterHasShown(t *testing.T) {
+	u := parseUpdate(t, "pullRequest: {state: Open, url: URL, tag: 1.0.1, digest: a}, "+
+		"proposal: {tag: 1.0.1, digest: a, verdict: Better, rolloutResult: {state: Running, otherNamespace: true}}")
+
+	short, _ := Of(u).Sentences(noon).Fit(0)
+	NewWithT(t).Expect(short.String()).To(ContainSubstring("Another namespace has been running"))
+}
