@@ -75,7 +75,7 @@ export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=
 RELEASE_GOFLAGS ?= $(OPTIMIZED)
 release olm-images kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
 bench bench-ui: export GOFLAGS = $(OPTIMIZED)
-bench bench-ui: CONTROL_PLANE_FLAGS = -streaming-lists
+bench: CONTROL_PLANE_FLAGS = -streaming-lists
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
 test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
 
@@ -308,8 +308,9 @@ bench: ## Measure the time, API requests and memory needed to process 10,000 rep
 	@$(control_plane); go run ./test/bench $(BENCHFLAGS)
 
 .PHONY: bench-ui
-bench-ui: kubectl-candor ## Measure the plugin and its pages with 10,000 Findings; needs kubectl; PLUGINS="PATH ..." compares binaries
-	@$(control_plane); PLUGINS='$(or $(PLUGINS),$(CURDIR)/bin/kubectl-candor)' go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/inspect/plugin
+bench-ui: kubectl-candor ## Measure each command of the plugin and each page; needs Linux and kubectl; BENCHFLAGS=--help lists the options
+	$(GO_BUILD) -o bin/candor-ui ./cmd/candor-ui
+	go run ./test/benchui $(BENCHFLAGS)
 
 .PHONY: bench-preview
 bench-preview: kubectl-candor ## Compare the preview of 10,000 reports with kubectl; needs Linux and kubectl
