@@ -109,12 +109,19 @@ func (t target) find(ctx context.Context, s *source) ([]candorv1alpha1.Finding, 
 		}
 	}
 
-	all, err := listValid[candorv1alpha1.Finding](ctx, s, load.Findings)
-	named := slices.DeleteFunc(slices.Clone(all), func(f candorv1alpha1.Finding) bool { return f.Name != t.name })
-	if mayBeFinding && len(named) > 0 {
-		return named, err
+	var named, owned []candorv1alpha1.Finding
+	listing := s.newLister().List(ctx, load.Findings, func(i load.Item) {
+		switch f, isValid := i.Value.(*candorv1alpha1.Finding); {
+		case isValid && mayBeFinding && f.Name == t.name:
+			named = append(named, *f)
+		case isValid && t.isWorkloadOf(f):
+			owned = append(owned, *f)
+		}
+	})
+	if len(named) > 0 {
+		return named, listing.Err
 	}
-	return slices.DeleteFunc(all, func(f candorv1alpha1.Finding) bool { return !t.isWorkloadOf(&f) }), err
+	return owned, listing.Err
 }
 
 func (t target) isWorkloadOf(f *candorv1alpha1.Finding) bool {
