@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"iter"
 	"net/http"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -66,6 +67,14 @@ type ReportType struct {
 	// ListMessages is set if the messages of failed checks depend on the resource. An entry keeps only the start of one message, and
 	// ListMessages returns all of them in full, except for those that can quote a secret. The manager does not call it.
 	ListMessages func(object *unstructured.Unstructured) []Message
+}
+
+// FindList returns the map in a report that holds the List, and the List's key in it. The map is nil if the report has none.
+func (t ReportType) FindList(report *unstructured.Unstructured) (parent map[string]any, key string) {
+	path := strings.Split(t.List, ".")
+	value, _, _ := unstructured.NestedFieldNoCopy(report.Object, path[:len(path)-1]...)
+	parent, _ = value.(map[string]any)
+	return parent, path[len(path)-1]
 }
 
 // Message is a tool's untrusted text about a check that a subject fails.

@@ -9,6 +9,8 @@
 //   - One history serves all policies, so it stores facts, and package notify decides what is news for each sink.
 //   - The manager's cache holds only a digest and the relevant dates for each severity. That is enough to detect a change, to compute the
 //     due date and to decide whether a message is due. The IDs are read from the API server when they change or a message is built.
+//   - The plugin and the pages need the IDs of all Findings, so they hold the open and closed lists in the form that Pack returns. Read
+//     these lists with Groups or Items, which accept both forms.
 //   - The history also records Suppressions of whole Findings, so that only one place pauses an entry's deadline.
 //   - A higher severity does not restart a deadline, because a restart could make an overdue vulnerability less urgent.
 //   - An entry is news only if the previous policy, which spec.selection stores, would also select it. Otherwise, a policy that was widened

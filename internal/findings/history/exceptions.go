@@ -4,8 +4,6 @@
 package history
 
 import (
-	"slices"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
@@ -31,5 +29,5 @@ func hasExceptions(h *candorv1alpha1.History) bool {
 	}
 
 	isExcepted := func(g candorv1alpha1.EntryGroup) bool { return g.Exception != "" }
-	return slices.ContainsFunc(h.Open, isExcepted) || slices.ContainsFunc(h.Closed, isExcepted)
+	return HasGroup(h.Open, isExcepted) || HasGroup(h.Closed, isExcepted)
 }

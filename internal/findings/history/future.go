@@ -4,7 +4,6 @@
 package history
 
 import (
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,7 +33,7 @@ func withoutFutureTimes(h *candorv1alpha1.History, exploited []candorv1alpha1.Ex
 		item := NewItem("", g.EntryDates)
 		return limitTimes(item, now.Add(maxClockError)) != item
 	}
-	if !IsInFuture(h, now) && !slices.ContainsFunc(h.Open, isWrong) {
+	if !IsInFuture(h, now) && !HasGroup(h.Open, isWrong) {
 		return h
 	}
 	open, closed := OpenEntries(h), ClosedEntries(h)

@@ -167,17 +167,11 @@ func NewItem(id string, dates candorv1alpha1.EntryDates) Item {
 }
 
 func ungroup(groups []candorv1alpha1.EntryGroup) []Item {
-	var items []Item
-	for _, g := range groups {
-		ids := SplitIDs(g.IDs)
-		items = slices.Grow(items, len(ids))
-		item := NewItem("", g.EntryDates)
-		for _, id := range ids {
-			item.ID = id
-			items = append(items, item)
-		}
+	count := 0
+	for group := range Groups(groups) {
+		count += strings.Count(group.IDs, " ") + 1
 	}
-	return items
+	return slices.AppendSeq(slices.Grow([]Item(nil), count), Items(groups))
 }
 
 // SplitIDs returns the IDs in the ids field of an EntryGroup.

@@ -100,8 +100,8 @@ func TruncatedUntil(h *candorv1alpha1.History) time.Time {
 	}
 
 	for _, groups := range [][]candorv1alpha1.EntryGroup{h.Open, h.Closed} {
-		for i := range groups {
-			oldest, _, _ := strings.Cut(groups[i].EarlierStates, " ")
+		for group := range Groups(groups) {
+			oldest, _, _ := strings.Cut(group.EarlierStates, " ")
 			if strings.HasPrefix(oldest, truncationPrefix) {
 				until = latest(until, endOf(oldest))
 			}

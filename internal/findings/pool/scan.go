@@ -71,14 +71,12 @@ func (p *Pool) findEntries(list *hashedList) bool {
 
 // takeList replaces the hashedList in object with its items. The result is empty if there is none.
 func takeList(reportType findings.ReportType, object *unstructured.Unstructured) hashedList {
-	path := strings.Split(reportType.List, ".")
-	value, _, _ := unstructured.NestedFieldNoCopy(object.Object, path[:len(path)-1]...)
-	parent, _ := value.(map[string]any)
-	list, isHashed := parent[path[len(path)-1]].(*hashedList)
+	parent, key := reportType.FindList(object)
+	list, isHashed := parent[key].(*hashedList)
 	if !isHashed {
 		return hashedList{}
 	}
-	parent[path[len(path)-1]] = list.items
+	parent[key] = list.items
 	return *list
 }
 

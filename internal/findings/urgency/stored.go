@@ -4,8 +4,8 @@
 package urgency
 
 import (
+	"iter"
 	"slices"
-	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -17,13 +17,43 @@ import (
 
 // OfItem returns the urgency of an open ID in f's history. It has no EPSS, which a history does not store.
 func OfItem(f *candorv1alpha1.Finding, item history.Item, now time.Time) Entry {
-	isItem := func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }
-	e := Entry{IsExploited: slices.ContainsFunc(evidenceOf(f).Exploited, isItem), IsFixable: !item.NoFix, IsCheck: hasChecks(f), Rank: item.Rank()}
+	e := Entry{IsExploited: isExploited(f, item.ID), IsFixable: !item.NoFix, IsCheck: hasChecks(f), Rank: item.Rank()}
 	if hasPassed(f.Status.DueTime.Time, now) {
 		period := deadline.PeriodForItem(deadline.RecordedAt(f, time.Time{}), f, item)
 		e.IsOverdue = hasPassed(period.Due, now)
 	}
 	return e
+}
+
+// OfOpenIDs yields the open, unsuppressed IDs in f's history with their urgency.
+func OfOpenIDs(f *candorv1alpha1.Finding, now time.Time) iter.Seq2[string, Entry] {
+	return func(yield func(string, Entry) bool) {
+		if f.Spec.History == nil {
+			return
+		}
+
+		for group := range history.Groups(f.Spec.History.Open) {
+			if group.Suppressed {
+				continue
+			}
+
+			// Only exploits tell the IDs of a group apart.
+			common := OfItem(f, history.Item{EntryDates: group.EntryDates}, now)
+			for _, id := range history.SplitIDs(group.IDs) {
+				e := common
+				if isExploited(f, id) {
+					e = OfItem(f, history.Item{ID: id, EntryDates: group.EntryDates}, now)
+				}
+				if !yield(id, e) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func isExploited(f *candorv1alpha1.Finding, id string) bool {
+	return slices.ContainsFunc(evidenceOf(f).Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == id })
 }
 
 // OfFinding returns the urgency of the unsuppressed IDs of an open Finding, in one container. The EPSS is the highest of all these IDs,
@@ -39,24 +69,12 @@ func OfFinding(f *candorv1alpha1.Finding, now time.Time) Group {
 	case len(h.Open) == 0:
 		g.addSummaries(f, now)
 	default:
-		g.addIDs(f, now)
+		for _, e := range OfOpenIDs(f, now) {
+			g.Add(e)
+		}
 	}
 	g.Worst.EPSSPercentile = uint8(evidenceOf(f).EPSSPercentile)
 	return g
-}
-
-func (g *Group) addIDs(f *candorv1alpha1.Finding, now time.Time) {
-	for _, group := range f.Spec.History.Open {
-		switch {
-		case group.Suppressed:
-		case len(evidenceOf(f).Exploited) == 0: // only exploits tell the IDs of a group apart
-			g.add(OfItem(f, history.Item{EntryDates: group.EntryDates}, now), strings.Count(group.IDs, " ")+1)
-		default:
-			for _, id := range history.SplitIDs(group.IDs) {
-				g.Add(OfItem(f, history.Item{ID: id, EntryDates: group.EntryDates}, now))
-			}
-		}
-	}
 }
 
 func (g *Group) addSummaries(f *candorv1alpha1.Finding, now time.Time) {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -24,7 +25,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
@@ -46,9 +49,17 @@ type Kind struct {
 	Scanner string
 }
 
+// compactFindings reduces the memory for a Finding. The Findings of one image usually have equal evidence and plans. Their histories differ,
+// because each workload is scanned at its own times.
+var compactFindings = []*json.Unmarshalers{
+	listwatch.ConvertedSlices(history.Pack),
+	listwatch.Shared[candorv1alpha1.Evidence](listwatch.SlicesOf[candorv1alpha1.Entry](), listwatch.SlicesOf[candorv1alpha1.UrgentVulnerability]()),
+	listwatch.Shared[candorv1alpha1.UpgradePlan](listwatch.SlicesOf[candorv1alpha1.UpgradeStep]()),
+}
+
 // Kinds.
 var (
-	Findings            = typedKind[candorv1alpha1.Finding](candorv1alpha1.GroupVersion, "findings")
+	Findings            = typedKind[candorv1alpha1.Finding](candorv1alpha1.GroupVersion, "findings", compactFindings...)
 	Policies            = typedKind[candorv1alpha1.SignalPolicy](candorv1alpha1.GroupVersion, "signalpolicies")
 	Suppressions        = typedKind[candorv1alpha1.Suppression](candorv1alpha1.GroupVersion, "suppressions")
 	Updates             = typedKind[candorv1alpha1.ImageUpdate](candorv1alpha1.GroupVersion, "imageupdates")
@@ -99,15 +110,18 @@ func clusterWide(k *Kind, only string) *Kind {
 func typedKind[T any, P interface {
 	*T
 	client.Object
-}](version schema.GroupVersion, plural string) *Kind {
+}](version schema.GroupVersion, plural string, unmarshalers ...*json.Unmarshalers) *Kind {
 	return &Kind{
-		GroupVersionKind: version.WithKind(reflect.TypeFor[T]().Name()), Resource: version.WithResource(plural), Decode: listwatch.Typed(P(new(T))),
+		GroupVersionKind: version.WithKind(reflect.TypeFor[T]().Name()), Resource: version.WithResource(plural),
+		Decode: listwatch.Typed(P(new(T)), unmarshalers...),
 	}
 }
 
-func sparseKind(gvk schema.GroupVersionKind, fields []string, convert func(*unstructured.Unstructured) (any, error)) *Kind {
+func sparseKind(
+	gvk schema.GroupVersionKind, fields []string, convert func(*unstructured.Unstructured) (any, error), adjust ...func(sparse.Fields),
+) *Kind {
 	resource, _ := meta.UnsafeGuessKindToResource(gvk)
-	return &Kind{GroupVersionKind: gvk, Resource: resource, Decode: listwatch.Unstructured(gvk, fields), Convert: convert}
+	return &Kind{GroupVersionKind: gvk, Resource: resource, Decode: listwatch.Unstructured(gvk, fields, adjust...), Convert: convert}
 }
 
 func convertNamespace(u *unstructured.Unstructured) (any, error) {
@@ -134,7 +148,9 @@ func listWorkloadKinds() []*Kind {
 func listReportKinds() []*Kind {
 	var kinds []*Kind
 	for _, t := range triage.SearchedReportTypes() {
-		k := sparseKind(t.Kind, triage.ReportPartFields(t), func(u *unstructured.Unstructured) (any, error) { return triage.NewReportPart(t, u), nil })
+		k := sparseKind(t.Kind, triage.ReportPartFields(t),
+			func(u *unstructured.Unstructured) (any, error) { return triage.NewReportPart(t, u), nil },
+			func(fields sparse.Fields) { triage.SkipKnownLists(t, fields) })
 		k.Resource.Resource, _, _ = strings.Cut(t.CRD, ".")
 		if t.Class == findings.ClassVulnerability {
 			k.Scanner = t.Provider

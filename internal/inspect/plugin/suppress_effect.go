@@ -15,7 +15,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
@@ -123,7 +122,7 @@ func listIDs(records []*triage.Record) []string {
 func listExploitedIDs(records []*triage.Record) []string {
 	return listIDs(slices.DeleteFunc(slices.Clone(records), func(r *triage.Record) bool {
 		// Earlier versions of the manager do not record the exploits of IDs that are suppressed one by one.
-		before, _ := history.StateAt(*r.EntryDates, r.SuppressionTime.Add(-time.Second))
+		before := r.EarlierStateAt(r.SuppressionTime.Add(-time.Second))
 		wasExploited := r.Suppressed && before.Exploited
 		return !r.IsExploited && !wasExploited
 	}))

@@ -29,19 +29,18 @@ func (s *Search) Advisory(id string) Advisory {
 	return a
 }
 
-// addDescriptions keeps the facts in a report that entries omit.
-func (c *inventory) addDescriptions(descriptions []findings.Description) {
-	for _, d := range descriptions {
-		if d.PackageURL != "" {
-			c.packageURLs[installedPackage{d.Digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}] = d.PackageURL
-		}
-		a := c.advisories[d.ID]
-		if a.Title == "" {
-			a.Title = findings.Clean(d.Title, maxTitleBytes)
-		}
-		a.Score = max(a.Score, d.Score)
-		c.advisories[d.ID] = a
+// addDescription keeps the facts in a report that entries omit.
+func (c *inventory) addDescription(d findings.Description) {
+	if d.PackageURL != "" {
+		c.packageURLs[installedPackage{d.Digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}] = d.PackageURL
 	}
+
+	a := c.advisories[d.ID]
+	if a.Title == "" {
+		a.Title = findings.Clean(d.Title, maxTitleBytes)
+	}
+	a.Score = max(a.Score, d.Score)
+	c.advisories[d.ID] = a
 }
 
 // Match combines the Occurrences of one ID.

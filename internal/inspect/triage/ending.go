@@ -107,7 +107,7 @@ func findResolvingFix(f *candorv1alpha1.Finding) *Fix {
 	}
 
 	isLater := func(group candorv1alpha1.EntryGroup) bool { return group.ClosedTime.After(fix.Time.Time) }
-	if slices.ContainsFunc(f.Spec.History.Closed, isLater) {
+	if history.HasGroup(f.Spec.History.Closed, isLater) {
 		return nil
 	}
 	return fix

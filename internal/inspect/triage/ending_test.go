@@ -78,8 +78,8 @@ func TestAnUpdateIsCompletedForADayUnlessItsVulnerabilitiesReturn(t *testing.T) 
 }
 
 func TestASeverityWhoseOnlyIDIsExploitedKeepsItsDeadline(t *testing.T) {
-	r := &Record{IDs: []string{"CVE-1"}, EntryDates: &candorv1alpha1.EntryDates{}, IsExploited: true}
-	r.period.Start, r.period.Due = noon, noon.Add(72*time.Hour)
+	r := &Record{IDs: []string{"CVE-1"}, IsExploited: true}
+	r.period().Start, r.period().Due = noon, noon.Add(72*time.Hour)
 
 	timer := newFixTimer(findings.High)
 	timer.add(r, Window{End: noon}, nil)

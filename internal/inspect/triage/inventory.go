@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 )
 
 // key identifies a resource across namespaces.
@@ -34,6 +35,12 @@ type providerNamespace struct{ provider, namespace string }
 
 // imageKey identifies one provider's reports about an image.
 type imageKey struct{ provider, digest string }
+
+// scanKey identifies a list of entries about an image.
+type scanKey struct {
+	list   sharedvalue.Key
+	digest string
+}
 
 // inventory implements coverage.Cluster with resources that were listed in advance, so that packages reader and coverage, which have
 // the rules, judge reports as they do in the manager. It makes no requests. Search.Add fills it, with the code in parts.go.
@@ -52,6 +59,8 @@ type inventory struct {
 	// labels holds the labels of the objects and pods that can be workloads.
 	labels  map[key]labels.Set
 	reports map[providerNamespace]map[reader.Ref][]findings.Report
+	// kept holds the entries that the reports with equal lists share.
+	kept map[scanKey][]findings.Entry
 	// images holds the subjects whose reports name each image.
 	images map[imageKey][]key
 	// listedIn has an element for each kind that could not be listed in all namespaces. It reports whether the kind was listed in one.
@@ -76,7 +85,7 @@ func newInventory() *inventory {
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
 		reports: map[providerNamespace]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
-		templateImages: map[key][]string{}, types: SearchedReportTypes(),
+		templateImages: map[key][]string{}, kept: map[scanKey][]findings.Entry{}, types: SearchedReportTypes(),
 	}
 }
 

@@ -78,8 +78,11 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 		if f.Spec.Evidence.CountOmittedExploits() > 0 {
 			truncated = append(truncated, f.Namespace+"/"+f.Name)
 		}
+		if f.Spec.History == nil {
+			continue
+		}
 		workload := f.Spec.Source.Kind + "/" + f.Spec.Source.Name
-		for _, item := range history.OpenEntries(f.Spec.History) {
+		for item := range history.Items(f.Spec.History.Open) {
 			change, changed := item.ChangeSince(justBefore, isNews)
 			if change == "" || item.Suppressed {
 				continue

@@ -167,13 +167,6 @@ type reportPart struct {
 	isUnreadable bool
 }
 
-// reportContent is the large part of a report. It is equal for all reports about an image.
-type reportContent struct {
-	// Entries has an element for each findings.Report.
-	Entries      [][]findings.Entry
-	Descriptions []findings.Description
-}
-
 // ReportPartFields returns the paths that NewReportPart needs in addition to the metadata.
 func ReportPartFields(t findings.ReportType) []string {
 	if t.Describe == nil {
@@ -185,6 +178,7 @@ func ReportPartFields(t findings.ReportType) []string {
 // NewReportPart reads a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
 func NewReportPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
 	p := &reportPart{provider: reportType.Provider, content: &reportContent{}}
+	list := takeList(reportType, object)
 	if reportType.Describe != nil {
 		p.content.Descriptions = slices.Collect(reportType.Describe(object))
 	}
@@ -201,38 +195,61 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 		p.isUnreadable = len(reports) == 0 || reportType.IsCombined
 		p.invalid = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
 	}
-	// The entries move to the content, so that ShareEntries can share them. addTo puts them back.
+	// The entries move to the content, so that reports can share them. addTo puts them back.
 	for _, report := range reports {
 		p.content.Entries, report.Entries = append(p.content.Entries, report.Entries), nil
 		report.Passed = nil // no search needs them
 		p.reports = append(p.reports, report)
 	}
+	if drop == nil && list.items != nil {
+		p.shareList(list)
+	}
 	return p
 }
 
 func (p *reportPart) addTo(s *Search) {
-	s.inventory.addDescriptions(p.content.Descriptions)
 	if p.invalid != "" {
 		s.inventory.invalid = append(s.inventory.invalid, p.invalid)
 	}
 	if p.isUnreadable {
 		s.inventory.unreadable = append(s.inventory.unreadable, p.invalid)
 	}
+	if p.content.list != (sharedvalue.Key{}) {
+		p.addListed(s)
+		return
+	}
+
+	for _, d := range p.content.Descriptions {
+		s.inventory.addDescription(d)
+	}
 	for i, report := range p.reports {
-		report.Entries = p.content.Entries[i]
-		// A partial report keeps all entries, because package reader would treat it as unusable if none were left.
-		if !report.IsPartial && s.Keep != nil {
-			report.Entries = s.Keep(report.Entries)
-		}
+		report.Entries = s.keep(&report, p.content.Entries[i])
 		s.inventory.addReport(p.provider, report)
 	}
 }
 
-var reportContents sharedvalue.Pool[reportContent]
-
-// ShareEntries lets a new Part of a report share its memory with the reports that have equal entries. It leaves other Parts unchanged.
-func ShareEntries(part Part) {
-	if p, isReport := part.(*reportPart); isReport {
-		p.content = reportContents.Share(p.content)
+// addListed adds a report whose content has a list key. Only the first report about an image needs any work for each entry.
+func (p *reportPart) addListed(s *Search) {
+	report := p.reports[0]
+	scan := scanKey{p.content.list, report.Artifact.Digest}
+	if _, isKnown := s.inventory.kept[scan]; !isKnown {
+		for _, shared := range p.content.shared {
+			d := shared.Value()
+			d.Digest = scan.digest
+			s.inventory.addDescription(d)
+		}
+		s.inventory.kept[scan] = s.keep(&report, p.content.Entries[0])
 	}
+
+	report.Entries = s.inventory.kept[scan]
+	s.inventory.addReport(p.provider, report)
+}
+
+// keep returns those of a report's entries that s needs.
+func (s *Search) keep(report *findings.Report, entries []findings.Entry) []findings.Entry {
+	// A partial report keeps all entries, because package reader would treat it as unusable if none were left.
+	if report.IsPartial || s.Keep == nil {
+		return entries
+	}
+	return s.Keep(entries)
 }

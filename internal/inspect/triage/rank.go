@@ -238,7 +238,7 @@ func (p *Problem) WithoutMessages() *Problem {
 func describeOpenIDs(h *candorv1alpha1.History) (severities, fixes string) {
 	var counts, withFix Counts
 	total, fixable, highest := 0, 0, findings.Unknown
-	for _, group := range h.Open {
+	for group := range history.Groups(h.Open) {
 		if group.Suppressed {
 			continue
 		}

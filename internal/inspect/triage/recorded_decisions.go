@@ -75,7 +75,7 @@ func (p *Planner) ListApplied(details []*Detail, start, end time.Time) iter.Seq2
 
 // listRecorded returns the exceptions that name d's ID, limited to the time from start to end in which the Finding had that ID.
 func (p *Planner) listRecorded(d *Detail, recorded map[string][]*candorv1alpha1.AppliedException, start, end time.Time) []AppliedDecision {
-	if added := history.AddedTime(d.Finding.Spec.History, d.EntryDates); added.After(start) {
+	if added := d.addedTime(); added.After(start) {
 		start = added
 	}
 	if !d.IsCurrent() && d.ClosedTime.Time.Before(end) {
@@ -135,7 +135,7 @@ func (p *Planner) decisionTime(r *Record) time.Time {
 	switch h := r.Finding.Spec.History; {
 	case !r.IsCurrent() && r.SuppressionTime.Before(&r.ClosedTime): // The rules ended when the IDs were closed.
 		last := r.ClosedTime.Add(-time.Second)
-		if state, _ := history.StateAt(*r.EntryDates, last); state.Outcome != "" && state.ClosedTime.Before(&r.ClosedTime) { // a late fix
+		if state := r.EarlierStateAt(last); state.Outcome != "" && state.ClosedTime.Before(&r.ClosedTime) { // a late fix
 			return state.ClosedTime.Add(-time.Second)
 		}
 		return last

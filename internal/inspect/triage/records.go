@@ -26,14 +26,13 @@ import (
 type Record struct {
 	Finding *candorv1alpha1.Finding
 	IDs     []string
-	// EntryDates can point into the Finding, so it must not be changed.
-	*candorv1alpha1.EntryDates
-	Rank findings.Rank
+	RecordDates
 	// Cluster names the Finding's cluster. The caller sets it if Records of several clusters are counted together.
 	Cluster  string
 	Deadline deadline.Period
 	// Exploit is set if IsExploited is true. The Record then has one ID.
 	Exploit         *candorv1alpha1.ExploitedVulnerability
+	Rank            findings.Rank
 	IsExploited     bool
 	IsVulnerability bool
 	// IsLastKnown is true for the vulnerabilities that a Finding had when it became stale. Nothing shows that they are gone, so they count
@@ -41,8 +40,8 @@ type Record struct {
 	IsLastKnown bool
 
 	isCheck bool
-	// period is the Deadline. Suppressed IDs have no Deadline, but keep the period that they had before the suppression.
-	period deadline.Period
+	// pausedPeriod is the Deadline that suppressed IDs had before the suppression. It is nil for other IDs.
+	pausedPeriod *deadline.Period
 	// at is the time that the Record describes, or zero for now.
 	at time.Time
 }
@@ -100,10 +99,18 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
 
+	// policiesAt returns the policies that set the deadlines at a time. Adjacent groups usually ask for the same time.
+	var policiesTime *time.Time
+	policiesAt := func(t time.Time) []candorv1alpha1.SignalPolicy {
+		if isKnown := policiesTime != nil && policiesTime.Equal(t); !isKnown && len(f.Status.Deadlines) > 0 {
+			policies, policiesTime = deadline.RecordedAt(f, t), new(t)
+		}
+		return policies
+	}
+
 	// add appends the Records for one group of the history. isLatest is true if the group is open, or was the last one to be closed.
-	add := func(ids []string, stored *candorv1alpha1.EntryDates, isLatest bool) {
-		dates := *stored
-		if !at.IsZero() && history.AddedTime(h, stored).After(at) {
+	add := func(ids []string, dates candorv1alpha1.EntryDates, isLatest bool) {
+		if !at.IsZero() && history.AddedTime(h, &dates).After(at) {
 			return
 		}
 		evidence := f.Spec.Evidence
@@ -123,45 +130,44 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		}
 		// Only the IDs that the Finding had last are last known, and only from the time when they became stale.
 		isLastKnown := isLatest && isStale(f) && dates.Outcome == candorv1alpha1.OutcomeStale && !isLater(dates.ClosedTime)
-		UseUTC(&dates)
+		useUTC(&dates)
 		if !at.IsZero() {
 			dates = rewind(dates, at)
-		}
-		// Unchanged dates are shared with the Finding instead of copied.
-		if dates != *stored {
-			stored = new(dates)
 		}
 
 		// An exploited ID has a deadline of its own, so it gets its own Record. Other adjacent IDs of one type share a Record.
 		var last *Record
 		for i, id := range ids {
-			exploit, isVulnerability := findExploit(evidence, id, stored, at), isFromScanner || strings.HasPrefix(id, "CVE-")
+			exploit, isVulnerability := findExploit(evidence, id, &dates, at), isFromScanner || strings.HasPrefix(id, "CVE-")
 			if last != nil && !last.IsExploited && exploit == nil && last.IsVulnerability == isVulnerability {
 				last.IDs = ids[i-len(last.IDs) : i+1]
 				continue
 			}
 			last = &Record{
-				Finding: f, IDs: ids[i : i+1], EntryDates: stored, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
+				Finding: f, IDs: ids[i : i+1], RecordDates: newRecordDates(&dates), Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
 				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability, at: at,
 				isCheck: !isVulnerability && reportTypeOf(f).Class == findings.ClassCheck,
 			}
-			last.setDeadline(policies, at)
+			last.setDeadline(&dates, policiesAt(cmp.Or(dates.ClosedTime.Time, at)))
 			records = append(records, last)
 		}
 	}
 	if h == nil {
 		for _, item := range listStoredItems(f) {
-			add([]string{item.ID}, &item.EntryDates, true)
+			add([]string{item.ID}, item.EntryDates, true)
 		}
 		return records
 	}
-	for i := range h.Open {
-		add(history.SplitIDs(h.Open[i].IDs), &h.Open[i].EntryDates, true)
+	for group := range history.Groups(h.Open) {
+		add(history.SplitIDs(group.IDs), group.EntryDates, true)
 	}
-	for i := range h.Closed {
-		// The history lists the most recently closed group first.
-		wasClosedLast := len(h.Open) == 0 && h.Closed[i].ClosedTime.Equal(&h.Closed[0].ClosedTime)
-		add(history.SplitIDs(h.Closed[i].IDs), &h.Closed[i].EntryDates, wasClosedLast)
+
+	var lastClosed *metav1.Time
+	for group := range history.Groups(h.Closed) {
+		if lastClosed == nil { // The history lists the most recently closed group first.
+			lastClosed = new(group.ClosedTime)
+		}
+		add(history.SplitIDs(group.IDs), group.EntryDates, len(h.Open) == 0 && group.ClosedTime.Equal(lastClosed))
 	}
 	return records
 }
@@ -182,9 +188,8 @@ func closedTime(f *candorv1alpha1.Finding) metav1.Time {
 	return f.Status.LastChangeTime
 }
 
-// UseUTC converts the times from which deadlines are computed to UTC, because a day can have 23 or 25 hours in the user's time zone. If a
-// caller converts a Finding's dates in advance, its Records share them instead of copying them.
-func UseUTC(d *candorv1alpha1.EntryDates) {
+// useUTC converts the times from which deadlines are computed to UTC, because a day can have 23 or 25 hours in the user's time zone.
+func useUTC(d *candorv1alpha1.EntryDates) {
 	for _, t := range []*metav1.Time{&d.FirstSeenTime, &d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime} {
 		t.Time = t.UTC()
 	}
@@ -235,17 +240,13 @@ func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryD
 	return exploit
 }
 
-// setDeadline sets Deadline and period. It uses the deadlines that were in force when the IDs were closed, or else at the given time.
-func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Time) {
+// setDeadline sets Deadline or pausedPeriod. The policies are those that were in force when the IDs were closed, or else at r.at.
+func (r *Record) setDeadline(dates *candorv1alpha1.EntryDates, policies []candorv1alpha1.SignalPolicy) {
 	// The period is computed as if the IDs were not suppressed, because they can have been overdue before their suppression.
-	f, item := r.Finding, history.Item{EntryDates: *r.EntryDates}
+	f, item := r.Finding, history.Item{EntryDates: *dates}
 	item.Suppressed = false
 	if r.Suppressed {
 		item.SuppressionTime = metav1.Time{}
-	}
-	isRecorded := len(f.Status.Deadlines) > 0
-	if isRecorded {
-		policies = deadline.RecordedAt(f, cmp.Or(r.ClosedTime.Time, at))
 	}
 	if r.Exploit != nil { // the evidence no longer lists a closed ID
 		f, item.ID = new(*f), r.Exploit.ID
@@ -254,15 +255,19 @@ func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Tim
 	period := deadline.PeriodForItem(policies, f, item)
 	// The history stores the DueTime that an ID had when it was closed. If the Record describes an earlier time, that value can reflect later
 	// changes, so the deadlines that the Finding records take precedence.
-	canRecompute := r.IsCurrent() && isRecorded
-	if !r.DueTime.IsZero() && !canRecompute {
-		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: r.DueTime.UTC()}
+	canRecompute := r.IsCurrent() && len(f.Status.Deadlines) > 0
+	if !dates.DueTime.IsZero() && !canRecompute {
+		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: dates.DueTime.UTC()}
 	}
-	r.period = period
-	if !r.Suppressed {
+	if r.Suppressed {
+		r.pausedPeriod = new(period)
+	} else {
 		r.Deadline = period
 	}
 }
+
+// period returns the Deadline, or the one from before the suppression.
+func (r *Record) period() *deadline.Period { return cmp.Or(r.pausedPeriod, &r.Deadline) }
 
 // IsInSameContainer reports whether two Records have the same location. other can be nil.
 func (r *Record) IsInSameContainer(other *Record) bool {
@@ -327,19 +332,19 @@ func (r *Record) IsOpenVulnerability() bool {
 func (r *Record) IsFixed() bool { return r.Outcome == candorv1alpha1.OutcomeResolved }
 
 // TimeToFix returns how long closed IDs were open. Time spent suppressed does not count.
-func (r *Record) TimeToFix() time.Duration {
-	return history.Item{EntryDates: *r.EntryDates}.TimeToFix()
-}
+func (r *Record) TimeToFix() time.Duration { return r.timeToFix }
 
 // IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
 func (r *Record) IsPresentDuring(start, end time.Time) bool {
 	return r.hasAppearedBy(end) && (r.IsCurrent() || !r.ClosedTime.Time.Before(start))
 }
 
-// hasAppearedBy reports whether the IDs were in the Finding by a time. Inherited IDs were first seen before their workload existed.
-func (r *Record) hasAppearedBy(t time.Time) bool {
-	return !history.AddedTime(r.Finding.Spec.History, r.EntryDates).After(t)
+// addedTime returns the time when the IDs came into the Finding. Inherited IDs were first seen before their workload existed.
+func (r *Record) addedTime() time.Time {
+	return history.AddedTime(r.Finding.Spec.History, &candorv1alpha1.EntryDates{FirstSeenTime: r.FirstSeenTime, EarlierStates: r.earlierStates})
 }
+
+func (r *Record) hasAppearedBy(t time.Time) bool { return !r.addedTime().After(t) }
 
 func (r *Record) isPresentAt(t time.Time) bool {
 	return r.hasAppearedBy(t) && (r.IsCurrent() || r.ClosedTime.After(t))
@@ -355,7 +360,7 @@ func (r *Record) IsOpenAt(t time.Time) bool {
 
 // IsOverdueAt reports whether the IDs were open and past their deadline at a time.
 func (r *Record) IsOverdueAt(t time.Time) bool {
-	return !r.period.Due.IsZero() && r.period.Due.Before(t) && r.IsOpenAt(t)
+	return !r.period().Due.IsZero() && r.period().Due.Before(t) && r.IsOpenAt(t)
 }
 
 // IsNewDuring reports whether unsuppressed IDs appeared from start to end. IDs that a wider policy brought in are not new.

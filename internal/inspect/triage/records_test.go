@@ -243,9 +243,9 @@ func TestFindingsAndVulnerabilitiesHaveTheSameOrder(t *testing.T) {
 
 func TestLastKnownIDsSortByUrgencyAmongTheReportedOnes(t *testing.T) {
 	stale := closedAgo("", 1, candorv1alpha1.OutcomeStale, "").EntryDates
-	lastKnown := &Record{Rank: findings.High, IsLastKnown: true, EntryDates: &stale}
-	exploited := &Record{Rank: findings.High, IsExploited: true, EntryDates: &candorv1alpha1.EntryDates{}}
-	low := &Record{Rank: findings.Low, EntryDates: &candorv1alpha1.EntryDates{}}
+	lastKnown := &Record{Rank: findings.High, IsLastKnown: true, RecordDates: newRecordDates(&stale)}
+	exploited := &Record{Rank: findings.High, IsExploited: true}
+	low := &Record{Rank: findings.Low}
 
 	sorted := slices.SortedFunc(slices.Values([]*Record{lastKnown, low, exploited}), CompareRecords)
 

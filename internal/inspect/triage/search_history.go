@@ -36,14 +36,24 @@ type FixedOccurrence struct {
 // location identifies a container. The workload has the form KIND/NAME.
 type location struct{ namespace, workload, container string }
 
+// sighting is what a history adds to an Occurrence.
+type sighting struct {
+	firstSeenTime metav1.Time
+	isSuppressed  bool
+}
+
 // AddHistory sets FirstSeenTime and IsSuppressed in the occurrences that Search.Run returned. It returns the other containers in which the
 // vulnerability was fixed, and the reasons why either may be missing. Only a searched ID finds a fix, because a history has no packages.
 // A Finding yields at most one: its matching ID that was closed last, if that was fixed and no matching ID is open.
 func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
-	// recorded has a map of the open IDs for each container that has an occurrence, and nil for all other containers.
-	fixed, recorded := []FixedOccurrence{}, map[location]map[string]history.Item{}
+	// recorded has a map of the found IDs for each container that has an occurrence, and nil for all other containers.
+	fixed, recorded := []FixedOccurrence{}, map[location]map[string]sighting{}
 	for _, o := range occurrences {
-		recorded[location{o.Namespace, o.Workload, o.Container}] = map[string]history.Item{}
+		at := location{o.Namespace, o.Workload, o.Container}
+		if recorded[at] == nil {
+			recorded[at] = map[string]sighting{}
+		}
+		recorded[at][o.ID] = sighting{}
 	}
 	var withoutID []candorv1alpha1.Finding
 	for i := range list {
@@ -52,22 +62,19 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 			continue
 		}
 		at := location{f.Namespace, f.Spec.Source.Kind + "/" + f.Spec.Source.Name, f.Spec.Source.Container}
-		open, items := history.OpenEntries(f.Spec.History), recorded[at]
-		for _, item := range open {
-			item.Suppressed = item.Suppressed || isSuppressed(f)
-
+		h := cmp.Or(f.Spec.History, &candorv1alpha1.History{})
+		for item := range history.Items(h.Open) {
 			// Two scanners can have a Finding for the container. The one that saw the ID first provides its history.
-			known, isKnown := items[item.ID]
-			isEarliest := !isKnown || item.FirstSeenTime.Before(&known.FirstSeenTime)
-			if hasOccurrences := items != nil; hasOccurrences && isEarliest {
-				items[item.ID] = item
+			known, isFound := recorded[at][item.ID]
+			if isEarliest := known.firstSeenTime.IsZero() || item.FirstSeenTime.Before(&known.firstSeenTime); isFound && isEarliest {
+				recorded[at][item.ID] = sighting{item.FirstSeenTime, item.Suppressed || isSuppressed(f)}
 			}
 		}
 		left := q.In(findings.IdentityOf(f), cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact)
-		if _, isOpen := left.findItem(open); isOpen {
+		if _, isOpen := left.findItem(h.Open); isOpen {
 			continue
 		}
-		if last, isClosed := left.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
+		if last, isClosed := left.findItem(h.Closed); last.IsFixed() {
 			fixed = append(fixed, FixedOccurrence{
 				ID: last.ID, Namespace: at.namespace, Workload: at.workload, Container: at.container, Finding: f.Name, Owner: f.Owner(),
 				Severity: last.Severity, FirstSeenTime: last.FirstSeenTime, FixedTime: last.ClosedTime, FixedBy: last.FixedBy,
@@ -78,8 +85,8 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 		}
 	}
 	for i, o := range occurrences {
-		item := recorded[location{o.Namespace, o.Workload, o.Container}][o.ID]
-		occurrences[i].FirstSeenTime, occurrences[i].IsSuppressed = item.FirstSeenTime, item.Suppressed
+		seen := recorded[location{o.Namespace, o.Workload, o.Container}][o.ID]
+		occurrences[i].FirstSeenTime, occurrences[i].IsSuppressed = seen.firstSeenTime, seen.isSuppressed
 	}
 
 	// A container that still has a match is affected, so it must not also be listed as fixed.
@@ -91,12 +98,13 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 }
 
 // findItem returns the item with the searched ID. If the ID was closed several times, it returns the latest.
-func (q Query) findItem(items []history.Item) (history.Item, bool) {
-	items = slices.DeleteFunc(items, func(item history.Item) bool { return !q.matchesID(item.ID) })
-	if len(items) == 0 {
-		return history.Item{}, false
+func (q Query) findItem(groups []candorv1alpha1.EntryGroup) (latest history.Item, isFound bool) {
+	for item := range history.Items(groups) {
+		if isLater := !isFound || item.ClosedTime.After(latest.ClosedTime.Time); isLater && q.matchesID(item.ID) {
+			latest, isFound = item, true
+		}
 	}
-	return slices.MaxFunc(items, func(a, b history.Item) int { return a.ClosedTime.Compare(b.ClosedTime.Time) }), true
+	return latest, isFound
 }
 
 // indexDroppedIDs returns the IDs that the reports for each open Finding have lost without a fix within history.ReturnWindow, in which they
@@ -109,7 +117,7 @@ func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.
 			continue
 		}
 		id := findings.IdentityOf(f)
-		for _, group := range f.Spec.History.Closed {
+		for group := range history.Groups(f.Spec.History.Closed) {
 			if group.Outcome == candorv1alpha1.OutcomeStale && now.Sub(group.ClosedTime.Time) <= history.ReturnWindow {
 				dropped[id] = append(dropped[id], history.SplitIDs(group.IDs)...)
 			}

@@ -80,8 +80,8 @@ func (s *Search) findUnrecordedID(ctx context.Context, f *candorv1alpha1.Finding
 		return "", err
 	}
 	recorded := make(sets.Set[string], len(entries))
-	for i := range h.Open {
-		for _, id := range history.SplitIDs(h.Open[i].IDs) {
+	for group := range history.Groups(h.Open) {
+		for _, id := range history.SplitIDs(group.IDs) {
 			recorded.Insert(history.Key(id))
 		}
 	}

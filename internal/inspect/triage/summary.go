@@ -231,14 +231,14 @@ func addToDays(days []Day, r *Record, shared overlaps) {
 	// suppressed, or their workload did not exist.
 	days = days[sort.Search(len(days), func(i int) bool { return r.hasAppearedBy(days[i].Time) }):]
 	days = days[:sort.Search(len(days), func(i int) bool { return !r.IsOpenAt(days[i].Time) })]
-	absences := history.Absences(r.EntryDates)
+	absences := r.absences()
 	for i := range days {
 		t := days[i].Time
 		if isAbsentAt(absences, t) {
 			continue
 		}
 		n := shared.countNew(r, func(other *Record) bool {
-			return other.IsOpenAt(t) && !isAbsentAt(history.Absences(other.EntryDates), t)
+			return other.IsOpenAt(t) && !isAbsentAt(other.absences(), t)
 		})
 		if r.IsLastKnown && !r.ClosedTime.After(days[i].Time) {
 			days[i].LastKnown += n
@@ -276,8 +276,8 @@ func newFixTimer(rank findings.Rank) *fixTimer {
 }
 
 func (t *fixTimer) add(r *Record, w Window, shared overlaps) {
-	hasDeadline := !r.period.Due.IsZero()
-	allowed := r.period.Due.Sub(r.period.Start)
+	hasDeadline := !r.period().Due.IsZero()
+	allowed := r.period().Due.Sub(r.period().Start)
 	if hasDeadline && r.IsExploited {
 		t.ExploitedDeadline = min(cmp.Or(t.ExploitedDeadline, allowed), allowed)
 	} else if hasDeadline {

@@ -6,7 +6,6 @@ package triage
 import (
 	"cmp"
 	"fmt"
-	"iter"
 	"maps"
 	"path"
 	"slices"
@@ -18,7 +17,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
@@ -259,7 +257,7 @@ func assignTasks(rows []*UpdateRow, index nextstep.Index, selected []*candorv1al
 	byFinding := map[*candorv1alpha1.Finding]map[nextstep.Kind]*nextstep.Task{}
 	for _, f := range selected {
 		if HasPackages(f) {
-			byFinding[f] = list.AddVulnerabilities(f, index.For(f), rateOpenIDs(f, now))
+			byFinding[f] = list.AddVulnerabilities(f, index.For(f), urgency.OfOpenIDs(f, now))
 		}
 	}
 	for _, row := range rows {
@@ -269,16 +267,6 @@ func assignTasks(rows []*UpdateRow, index nextstep.Index, selected []*candorv1al
 		}
 		if len(tasks) > 0 {
 			row.task = slices.MinFunc(tasks, nextstep.CompareTasks)
-		}
-	}
-}
-
-func rateOpenIDs(f *candorv1alpha1.Finding, now time.Time) iter.Seq2[string, urgency.Entry] {
-	return func(yield func(string, urgency.Entry) bool) {
-		for _, item := range history.OpenEntries(f.Spec.History) {
-			if !item.Suppressed && !yield(item.ID, urgency.OfItem(f, item, now)) {
-				return
-			}
 		}
 	}
 }

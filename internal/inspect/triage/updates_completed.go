@@ -53,7 +53,7 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 		if !HasPackages(f) || f.Spec.History == nil || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
 			continue
 		}
-		if !slices.ContainsFunc(f.Spec.History.Closed, func(group candorv1alpha1.EntryGroup) bool { return isRecent(group.EntryDates) }) {
+		if !history.HasGroup(f.Spec.History.Closed, func(group candorv1alpha1.EntryGroup) bool { return isRecent(group.EntryDates) }) {
 			continue // most histories need not be split into their IDs
 		}
 

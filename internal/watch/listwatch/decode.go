@@ -4,9 +4,11 @@
 package listwatch
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -16,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/formats/sparse"
+	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 )
 
 // Decode decodes the next JSON value into an object.
@@ -51,7 +54,7 @@ func Unstructured(kind schema.GroupVersionKind, fields []string, adjust ...func(
 
 // Typed returns a Decode function that decodes each object as Unmarshal does, but with the given unmarshalers too.
 func Typed(empty client.Object, unmarshalers ...*json.Unmarshalers) Decode {
-	options := json.WithUnmarshalers(json.JoinUnmarshalers(skipManagedFields, json.JoinUnmarshalers(unmarshalers...)))
+	options := json.WithUnmarshalers(json.JoinUnmarshalers(skipManagedFields, parseTimes, json.JoinUnmarshalers(unmarshalers...)))
 	return func(d *jsontext.Decoder) (client.Object, error) {
 		data, err := d.ReadValue()
 		if err != nil {
@@ -62,7 +65,10 @@ func Typed(empty client.Object, unmarshalers ...*json.Unmarshalers) Decode {
 }
 
 // SlicesOf returns an unmarshaler that allocates each []T once. By default, a slice grows by doubling, which takes two to four times its size.
-func SlicesOf[T any]() *json.Unmarshalers {
+func SlicesOf[T any]() *json.Unmarshalers { return ConvertedSlices(slices.Clone[[]T]) }
+
+// ConvertedSlices returns an unmarshaler that replaces each []T with the result of convert, which must not keep its argument.
+func ConvertedSlices[T any](convert func([]T) []T) *json.Unmarshalers {
 	type buffer []T // another type, so that the unmarshaler does not call itself
 	buffers := sync.Pool{New: func() any { return new(buffer) }}
 
@@ -71,11 +77,46 @@ func SlicesOf[T any]() *json.Unmarshalers {
 		defer buffers.Put(items)
 
 		err := json.UnmarshalDecode(d, items)
-		*into = slices.Clone(*items)
+		*into = convert(*items)
 		clear(*items)
 		return err
 	})
 }
+
+// Shared returns an unmarshaler that lets the fields of type *T with equal JSON share one value, which it decodes only once. The values
+// must not be changed.
+func Shared[T any](unmarshalers ...*json.Unmarshalers) *json.Unmarshalers {
+	var pool sharedvalue.Pool[T]
+	options := json.WithUnmarshalers(json.JoinUnmarshalers(parseTimes, json.JoinUnmarshalers(unmarshalers...)))
+
+	return json.UnmarshalFunc(func(data []byte, into **T) error {
+		key := sharedvalue.KeyOf(data)
+		if *into = pool.Find(key); *into != nil {
+			return nil
+		}
+
+		err := json.Unmarshal(data, into, lenient, options)
+		if err == nil && *into != nil {
+			pool.Add(key, *into)
+		}
+		return err
+	})
+}
+
+// parseTimes has the same results as Time.UnmarshalJSON, which starts a decoder of its own for each time.
+var parseTimes = json.UnmarshalFromFunc(func(d *jsontext.Decoder, into *metav1.Time) error {
+	if d.PeekKind() != '"' {
+		return errors.ErrUnsupported
+	}
+
+	token, err := d.ReadToken()
+	if err != nil {
+		return err
+	}
+	parsed, err := time.Parse(time.RFC3339, token.String())
+	into.Time = parsed.Local()
+	return err
+})
 
 var skipManagedFields = json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *[]metav1.ManagedFieldsEntry) error {
 	return d.SkipValue()
