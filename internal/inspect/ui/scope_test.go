@@ -87,6 +87,8 @@ func TestTextAroundAnIDHidesNoneOfItsMatches(t *testing.T) {
 		v.Expect(page.find(".failure")).To(BeEmpty(), text)
 	}
 
+	v.Expect(v.open("search?q=CVE-2021-99999+(Nothing)").text()).NotTo(ContainSubstring("Every word must match"))
+
 	list := v.open("vulnerabilities?q=" + url.QueryEscape(log4Shell+" (Log4Shell)"))
 	v.Expect(v.open(list.find(".notice a")[0].attribute("href")).texts(".id b")).To(ConsistOf(log4Shell))
 }

@@ -46,9 +46,10 @@ func buildSearch(_ context.Context, v *view) (any, error) {
 	if v.filter.IsEmpty() {
 		return searchPage{}, nil
 	}
-	p := searchPage{Hint: v.filter.DescribeNoMatch(), InstalledCommand: v.formatInstalledCommand()}
+	query := v.filter.WithIDsAsAlternatives()
+	p := searchPage{Hint: query.DescribeNoMatch(), InstalledCommand: v.formatInstalledCommand()}
 
-	all := v.search(v.filter.WithIDsAsAlternatives())
+	all := v.search(query)
 	v.checkSpelling(all)
 	p.IDs = v.countEachID(all)
 
