@@ -55,9 +55,9 @@ var _ = Describe("A fix that crashes in staging", Label("trivy"), func() {
 		isOpen := HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen)
 		first, second := waitForUpdate(ctx, staging, isOpen).Status.PullRequest, waitForUpdate(ctx, production, isOpen).Status.PullRequest
 
-		By("merging staging's pull request, with an argument that makes the new Pod exit")
+		By("merging staging's pull request, with a command that the new image lacks")
 		repository.Merge(first.Number)
-		repository.Commit("main", map[string]string{"staging/web.yaml": fmt.Sprintf(webManifest, fixed) + "        args: [unknown]\n"})
+		repository.Commit("main", map[string]string{"staging/web.yaml": fmt.Sprintf(webManifest, fixed) + "        command: [/missing]\n"})
 		kubectl(ctx, "-n", flux, "annotate", "gitrepository/deploy", "reconcile.fluxcd.io/requestedAt=merged")
 		waitForUpdate(ctx, staging, And(
 			HaveField("Status.State", candorv1alpha1.UpdateRolloutFailed),
