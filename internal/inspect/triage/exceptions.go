@@ -69,10 +69,6 @@ func (s RuleSet) In(namespace string) suppression.Rules {
 	return s.Rules.In(namespace, s.Labels[namespace]).Where(func(r *suppression.Rule) bool { return s.appliesIn(r, namespace) })
 }
 
-func (s RuleSet) creationTime(r *suppression.Rule) time.Time {
-	return s.created[keyOfRule(r)]
-}
-
 // inAny returns the rules that apply in some namespaces, or all rules if namespaces is empty.
 func (s RuleSet) inAny(namespaces []string) suppression.Rules {
 	if len(namespaces) == 0 {

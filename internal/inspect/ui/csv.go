@@ -248,7 +248,7 @@ var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[=+\-@＝＋－＠])`)
 // escapeCell returns text on one line, with an apostrophe in front of anything that a spreadsheet could evaluate.
 func escapeCell(text string) string {
 	text = findings.Clean(text, maxCellBytes)
-	startsPlainly := text == "" || text[0] < utf8.RuneSelf && !strings.Contains(`"=+-@`, text[:1])
+	startsPlainly := text == "" || text[0] < utf8.RuneSelf && !strings.ContainsAny(text[:1], `"=+-@`)
 	if startsPlainly && !strings.Contains(text, ";") { // the pattern is slow
 		return text
 	}
