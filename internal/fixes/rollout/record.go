@@ -101,8 +101,7 @@ func findOrStart(u *candorv1alpha1.ImageUpdate, r release, e evidence, now time.
 		return nil
 	}
 
-	rollouts := u.Status.Rollouts
-	if len(rollouts) == candorv1alpha1.MaxRollouts {
+	if rollouts := u.Status.Rollouts; len(rollouts) == candorv1alpha1.MaxRollouts {
 		// An ended rollout makes room. Any other does so only for a failure, or two rollouts would displace each other again and again.
 		i := slices.IndexFunc(rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() })
 		if i < 0 && e.findFailure(e.pods) != "" && !e.wasFailing {
@@ -111,10 +110,10 @@ func findOrStart(u *candorv1alpha1.ImageUpdate, r release, e evidence, now time.
 		if i < 0 {
 			return nil
 		}
-		rollouts = slices.Delete(rollouts, i, i+1)
+		u.Status.Rollouts = slices.Delete(rollouts, i, i+1)
 	}
 
-	u.Status.Rollouts = append(rollouts, candorv1alpha1.Rollout{
+	u.Status.Rollouts = append(u.Status.Rollouts, candorv1alpha1.Rollout{
 		Container: e.Container, Tag: r.tag, Digest: r.digest, ChartVersion: r.chartVersion,
 		State: candorv1alpha1.RolloutStarting, StartTime: stamp(now),
 	})
