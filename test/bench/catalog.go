@@ -20,7 +20,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -47,11 +46,8 @@ func formatCatalog(added ...string) []byte {
 // addToCatalog makes the first vulnerability of every image exploited, and pushes tags without it. It measures the times from the reading of
 // the catalog to the first message for the cluster, and to the first proposal. Scans take no time.
 func (b *bench) addToCatalog(ctx context.Context) error {
-	for image := range b.size.images() {
-		fixed := registryserver.Image{OS: "debian", Vulnerabilities: imageEntries(image)[1:]}
-		if _, err := b.registry.Push(repositoryOf(image), fixedTag, fixed); err != nil {
-			return fmt.Errorf("pushing an image: %w", err)
-		}
+	if err := b.pushFixes(ctx); err != nil {
+		return err
 	}
 	if err := b.publishCatalog(ctx, cveID(0)); err != nil {
 		return err

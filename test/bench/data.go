@@ -12,7 +12,6 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -122,19 +121,6 @@ func (b *bench) dependents(i int, owner *appsv1.Deployment) []client.Object {
 		objects = append(objects, old)
 	}
 	return objects
-}
-
-// runningPod returns the Pod of the workload with index i. The API server drops its status, unless it is written to etcd.
-func (b *bench) runningPod(i int, replicaSet client.Object) *corev1.Pod {
-	pod := builder.Pod(replicaSet.GetNamespace(), replicaSet.GetName()+"-x7k2p", replicaSet, "ReplicaSet")
-	artifact := b.artifactOf(i / workloadsPerImage)
-	repository := artifact.Registry + "/" + artifact.Repository
-	pod.Labels, pod.Spec.Containers[0].Image = map[string]string{"app": workload(i)}, repository+":"+artifact.Tag
-	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
-		Name: "nginx", Image: repository + ":" + artifact.Tag, ImageID: repository + "@" + artifact.Digest, Ready: true,
-		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
-	}}}
-	return pod
 }
 
 func (s size) providers() []string {

@@ -39,6 +39,18 @@ func (b *bench) pushImages(context.Context) error {
 	return nil
 }
 
+// pushFixes pushes a later tag for each image, which lacks its first vulnerability.
+func (b *bench) pushFixes(context.Context) error {
+	for image := range b.size.images() {
+		artifact, err := b.registry.Push(repositoryOf(image), fixedTag, registryserver.Image{OS: "debian", Vulnerabilities: imageEntries(image)[1:]})
+		if err != nil {
+			return fmt.Errorf("pushing an image: %w", err)
+		}
+		b.fixes = append(b.fixes, artifact)
+	}
+	return nil
+}
+
 // allowScans grants the permission that a policy with fixes needs.
 func (b *bench) allowScans(ctx context.Context) error {
 	name := metav1.ObjectMeta{Name: "candor-scan"}

@@ -60,10 +60,7 @@ func (b *bench) waitUntilSettled(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		writes := 0.0
-		for _, resource := range []string{"findings", "imageupdates", "signalpolicies"} {
-			writes += served.writes(resource) + served.writes(resource+"/status")
-		}
+		writes := served.ownWrites()
 		if writes == previous {
 			return b.manager.waitUntilIdle(ctx)
 		}

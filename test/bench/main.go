@@ -36,6 +36,8 @@ type size struct {
 	rules int
 	// weeks is the age that the histories get after the first start.
 	weeks int
+	// replicas is the number of Pods of each workload in the realistic data.
+	replicas int
 	// teams is the number of owners. If it is 0, Findings have none.
 	teams int
 	// affected is the number of workloads that the database update changes.
@@ -55,7 +57,7 @@ type size struct {
 // optionalSteps lists the values of --steps for each value of --data. The load and the first start always run.
 var optionalSteps = map[string][]string{
 	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database", "idle"},
-	realistic:     {"baseline", "restart", "rescan", "updates", "database", "catalog", "idle"},
+	realistic:     {"baseline", "restart", "rescan", "updates", "database", "catalog", "pods", "idle"},
 	overload:      {"restart"},
 	policyReports: {"restart", "times", "idle"},
 }
@@ -74,7 +76,7 @@ func (s size) includes(step string) bool {
 	if s.steps != "all" {
 		return slices.Contains(strings.Split(s.steps, ","), step)
 	}
-	takesMinutes := step == "idle" && s.collectors == 0
+	takesMinutes := step == "pods" || step == "idle" && s.collectors == 0
 	lacksFixes := step == "catalog" && !s.hasFixes
 	lacksSinks := step == "updates" && s.sinks == 0
 	return slices.Contains(s.knownSteps(), step) && !takesMinutes && !lacksFixes && !lacksSinks
@@ -127,6 +129,9 @@ func (s size) validate() error {
 	if s.includes("catalog") && s.includes("idle") {
 		return errors.New("--steps: catalog excludes idle, because it leaves scans running")
 	}
+	if s.includes("pods") && (!s.hasFixes || !s.writesToEtcd || s.includes("catalog") || s.replicas < 1) {
+		return errors.New("--steps: pods requires --fixes, --etcd and at least 1 for --replicas, and excludes catalog")
+	}
 	if s.teams < 0 || s.teams > min(maxTeams, s.reports) || s.teams > 0 && s.includes("explanations") {
 		return fmt.Errorf("--teams must be at most %d and at most --reports, and excludes the explanations step", maxTeams)
 	}
@@ -155,12 +160,13 @@ func main() {
 	flag.IntVar(&s.closed, "closed", 0, "number of Findings of deleted workloads to add; measures only their memory and storage")
 	flag.IntVar(&s.rules, "rules", 0, "number of ClusterSuppressions that match nothing; finally measures a restart and one new rule with them")
 	flag.IntVar(&s.weeks, "weeks", 0, "with --data=realistic, age of the Findings' histories in all steps after the first start")
+	flag.IntVar(&s.replicas, "replicas", 1, "number of Pods of each workload in the realistic data")
 	flag.IntVar(&s.teams, "teams", 0, "number of teams that own the workloads; in the database step, each has a sink in the ClusterSignalPolicy")
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
-	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all (except for idle), or some of "+strings.Join(optionalSteps[uniform], ",")+
-		"; with --fixes, also catalog; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
+	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all (except for idle and pods), or some of "+strings.Join(optionalSteps[uniform], ",")+
+		"; with --fixes, also catalog or pods; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.BoolVar(&s.hasFixes, "fixes", false, "with --data=realistic, also suggest fixes and read exploit data; the registry has no newer images")
@@ -260,6 +266,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 		}
 	}
 	add(s.hasFixes, "load: images", b.pushImages)
+	add(s.includes("pods"), "load: images with a fix", b.pushFixes)
 	add(s.hasFixes, "load: the permission to scan", b.allowScans)
 	add(true, "load: namespaces, ReplicaSets, reports, policies", b.load)
 	add(s.teams > 0, "load: an OperatingPolicy with an owner label", b.setOwnerLabel)
@@ -287,6 +294,9 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("database"), "database update: add one CVE to many reports", b.updateDatabase)
 	add(s.includes("catalog"), "settle: wait for the first searches", b.waitUntilSettled)
 	add(s.includes("catalog"), "catalog: add a CVE that all workloads have", b.addToCatalog)
+	add(s.includes("pods"), "pods: propose the fixes, and deploy some", b.deployFixes)
+	add(s.includes("pods"), "pods: restart all Pods, and fail their probes", b.restartPods)
+	add(s.includes("pods"), "pods: put a Pod of each workload into a back-off", b.backOffPods)
 	add(s.includes("idle"), "settle: wait for the last writes", b.waitUntilSettled)
 	add(s.includes("idle"), "idle: change nothing", b.idle)
 	if s.rules > 0 {

@@ -67,6 +67,15 @@ func (r requests) writes(resource string) float64 {
 	return sum
 }
 
+// ownWrites counts the writes to Candor's resources.
+func (r requests) ownWrites() float64 {
+	sum := 0.0
+	for _, resource := range []string{"findings", "imageupdates", "signalpolicies"} {
+		sum += r.writes(resource) + r.writes(resource+"/status")
+	}
+	return sum
+}
+
 // String lists the most frequent requests, for example "1000 x PUT findings/status, 1000 x PATCH findings".
 func (r requests) String() string {
 	most := slices.SortedFunc(maps.Keys(r), func(a, b string) int { return cmp.Or(cmp.Compare(r[b], r[a]), cmp.Compare(a, b)) })

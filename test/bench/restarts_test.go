@@ -41,7 +41,7 @@ func TestARestartAllocatesAtMost150KiBForEachReport(t *testing.T) {
 	}
 	needs.ControlPlane(t)
 	t.Setenv(runManagerVariable, "true")
-	g, s := NewWithT(t), size{data: realistic, reports: 600, namespaces: 10, workers: 4}
+	g, s := NewWithT(t), size{data: realistic, reports: 600, replicas: 1, namespaces: 10, workers: 4}
 	var costs []restartCost
 	g.Expect(withBench(t.Context(), s, func(b *bench) (err error) {
 		costs, err = b.measureRestarts(t.Context(), []string{os.Args[0]})

@@ -45,6 +45,9 @@ type bench struct {
 	registry *registryserver.Server
 	// pushed holds the images in the registry. It is empty without --fixes.
 	pushed []candorv1alpha1.Artifact
+	// fixes holds the later release of each image, once that is pushed.
+	fixes            []candorv1alpha1.Artifact
+	areFixesDeployed bool
 
 	// baseline holds the Findings created directly by the benchmark.
 	baseline []*candorv1alpha1.Finding
@@ -118,8 +121,7 @@ func (b *bench) createWorkload(ctx context.Context, i int) error {
 	if err := b.create(ctx, owner); err != nil {
 		return fmt.Errorf("creating a Deployment: %w", err)
 	}
-	dependents := b.dependents(i, owner)
-	for _, object := range dependents {
+	for _, object := range b.dependents(i, owner) {
 		if err := b.create(ctx, object); err != nil {
 			return fmt.Errorf("creating %s: %w", object.GetName(), err)
 		}
@@ -127,7 +129,7 @@ func (b *bench) createWorkload(ctx context.Context, i int) error {
 	if b.size.data != realistic {
 		return nil
 	}
-	return b.create(ctx, b.runningPod(i, dependents[0]))
+	return b.storePods(ctx, i, nil)
 }
 
 // measureIdleHeap starts Candor before any reports exist, and records its live heap.
