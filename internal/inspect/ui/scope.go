@@ -162,12 +162,17 @@ func (v *view) HasFindingsInScope() bool {
 
 // formatScopeFlags returns the flags that give a command of the plugin the page's scope.
 func (v *view) formatScopeFlags() string {
-	first := v.indexes[0]
-
-	flags := []string{"-A"}
-	if namespaces := cmp.Or(v.Namespace, strings.Join(first.Namespaces, ",")); namespaces != "" {
-		flags = []string{"-n", quoteIfNeeded(namespaces)}
+	var flags []string
+	switch first := v.indexes[0].Namespaces; {
+	case v.Namespace != "":
+		flags = []string{"-n", quoteIfNeeded(v.Namespace)}
+	case slices.ContainsFunc(v.indexes, func(x *index) bool { return !slices.Equal(x.Namespaces, first) }): // each context has its own
+	case len(first) > 0:
+		flags = []string{"-n", quoteIfNeeded(strings.Join(first, ","))}
+	default:
+		flags = []string{"-A"}
 	}
+
 	if v.Owner != "" && v.Owner != triage.NoOwner {
 		flags = append(flags, "--owner="+quoteIfNeeded(v.Owner))
 	}

@@ -121,6 +121,12 @@ func TestASearchForAPackagePointsToTheInstalledOnes(t *testing.T) {
 	} {
 		v.Expect(v.open("search?"+query).texts("pre")).To(Equal(want), query)
 	}
+
+	production, staging := newScannedSite(t), newScannedSite(t)
+	production.IsLimited, production.Namespaces = true, []string{"shop"}
+	staging.context, staging.IsLimited, staging.Namespaces = "staging", true, []string{"blog"}
+	v.Expect(visit(production, staging).open("search?q=left").texts("pre")).To(
+		ConsistOf("kubectl candor cve --installed left --context=production --context=staging"))
 }
 
 func TestAnEmptyListGivesItsReason(t *testing.T) {
