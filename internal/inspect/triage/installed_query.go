@@ -30,15 +30,19 @@ type packageWord struct {
 var (
 	versionWord = regexp.MustCompile(`^(\d+:)?v?\d+(\.\d|$)`)
 	// versionRange matches the notations of advisories and package managers, which would match nothing and so read as an all-clear.
-	versionRange = regexp.MustCompile(`[<>=^*≤≥]|(^|@)~|\d\.x$`)
-	// coordinates matches Maven's GROUP:ARTIFACT:VERSION.
-	coordinates = regexp.MustCompile(`^([^:@/]+:[^:@/]+):(\d[^:@/]*)$`)
+	versionRange = regexp.MustCompile(`[<>=^*≤≥]|(^|@)~|\d\.[xX]$`)
+	// packageURLParts matches the parts of a package URL that can have those characters without being a range.
+	packageURLParts = regexp.MustCompile(`^pkg:[^@]*|\?.*`)
+	// pinnedPackage matches NAME@VERSION, but not an image with a digest.
+	pinnedPackage = regexp.MustCompile(`.@v?\d`)
+	// coordinates matches Maven's GROUP:ARTIFACT:VERSION, with or without the group.
+	coordinates = regexp.MustCompile(`^((?:[^:@/]+:)?[^:@/]+):(\d[^:@/]*)$`)
 )
 
 // ParsePackageQuery is like ParseQuery, but rejects a text that no list of packages can match.
 func ParsePackageQuery(text string) (PackageQuery, error) {
 	for field := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
-		if versionRange.MatchString(field) && !strings.HasPrefix(field, "pkg:") {
+		if versionRange.MatchString(packageURLParts.ReplaceAllString(field, "")) {
 			return PackageQuery{}, fmt.Errorf("%q is not a package or a version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", field)
 		}
 	}
@@ -50,8 +54,15 @@ func ParsePackageQuery(text string) (PackageQuery, error) {
 		}
 
 		var words []packageWord
+		var pinned []string
 		for _, w := range t.words {
 			words = append(words, newPackageWord(w))
+			if pinnedPackage.MatchString(w.spellings[0]) {
+				pinned = append(pinned, w.spellings[0])
+			}
+		}
+		if len(pinned) > 1 {
+			return PackageQuery{}, fmt.Errorf("no package is both %s and %s: separate them with a comma, or pass each as an argument", pinned[0], pinned[1])
 		}
 		if version := findStrayVersion(words); version != "" {
 			return PackageQuery{}, fmt.Errorf("the version %s has no package: repeat the name for each version, as in xz@5.6.0,xz@5.6.1", version)

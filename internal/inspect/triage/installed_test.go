@@ -74,6 +74,7 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 		"ws": {"ws", "aws-sdk"}, "ws@8.17.0": {"ws"}, "ws@8.1": nil, "pkg:npm/ws": {"ws"},
 		"@ctrl/tinycolor@4.1.1": {"@ctrl/tinycolor"}, "pkg:npm/%40ctrl/tinycolor@4.1.1": {"@ctrl/tinycolor"},
 		"log4j@2.14": {log4j}, "log4j-core-2.14.1.jar": {log4j}, log4j + ":2.14.1": {log4j}, log4j + ":2.17.0": nil,
+		"log4j-core:2.14.1": {log4j}, "xz:5.6.1": nil, "xz redis:7.2": {lzma},
 		"pkg:maven/org.apache.logging.log4j/log4j-core@2.14.1": {log4j},
 		"typing-extensions":       {"typing_extensions"},
 		"golang.org/x/net@0.17.0": {"golang.org/x/net"}, "x/net@v0.18.0": nil,
@@ -110,10 +111,12 @@ func TestAPackageQueryRejectsWhatNoPackageCanMatch(t *testing.T) {
 		"xz@5.6.0,5.6.1": "5.6.1 has no package", "xz@5.6.0 5.6.1": "5.6.1 has no package", "xz 5.6.0 5.6.1": "5.6.1 has no package",
 		"xz<5.6.2": "each version", "xz >= 5.6": "each version", "xz==5.6.0": "each version", "ws@^8.1": "each version",
 		"ws@~8.1": "each version", "xz@5.6.x": "each version", "xz@5.6.*": "each version",
+		"pkg:npm/ws@^8.1": "each version", "pkg:npm/ws@8.x": "each version",
+		"xz@5.6.0 xz@5.6.1": "with a comma", "ws@8.17.0\n@ctrl/tinycolor@4.1.1": "with a comma",
 	} {
 		NewWithT(t).Expect(ParsePackageQuery(text)).Error().To(MatchError(ContainSubstring(want)), text)
 	}
-	for _, text := range []string{"libssl3@3.0.11-1~deb12u1", "pkg:deb/debian/xz@5.6.0?arch=amd64", "7zip", "libstdc++6", "c(@1"} {
+	for _, text := range []string{"libssl3@3.0.11-1~deb12u1", "pkg:deb/debian/xz@5.6.0?arch=amd64", "7zip", "libstdc++6", "c(@1", "pkg:npm/*"} {
 		NewWithT(t).Expect(ParsePackageQuery(text)).Error().NotTo(HaveOccurred(), text)
 	}
 }
