@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -45,8 +46,10 @@ const (
 // installedSearch is the state of cve --installed for one cluster.
 type installedSearch struct {
 	*triage.PackageSearch
-	// remedy is for the scanned containers without a list of packages. It is empty if a warning about the cluster has the cause.
+	// remedy is for the scanned containers without a list of packages. It is empty if the gaps have the cause.
 	remedy string
+	// gaps holds the reasons why lists are missing. They do not matter if every container has one.
+	gaps []string
 }
 
 // searchInstalled runs cve --installed, and returns the number of matches.
@@ -64,6 +67,9 @@ func (o *options) searchInstalled(cmd *cobra.Command, text string, contexts []st
 		items := slices.Concat(parts...)
 		matches = len(items)
 		g.add(g.basis.DescribeUnlisted())
+		if len(g.basis.Containers) == 0 && len(g.listSearchGaps()) == 0 {
+			g.add([]string{"There is no container to search."})
+		}
 		return o.printInstalled(cmd, items, text, g)
 	}))
 	return matches, g, err
@@ -84,33 +90,36 @@ func newInstalledQuestion(query triage.PackageQuery, printResults func([][]triag
 
 			// The search needs no Findings, so it is complete even without Candor.
 			c.reports.Basis, c.warnings = basis, load.SelectGaps(c.reports.Gaps, load.TopicReports, load.TopicFindings)
+			if !basis.IsComplete() || len(basis.Containers) == 0 {
+				c.warnings = slices.Concat(c.installed.gaps, c.warnings)
+			}
 			return items, err
 		},
 	}
 }
 
-// read adds the lists of packages to i, and the workloads and the scanners' reports to search. It describes those that are missing.
+// read adds the lists of packages to i, and the workloads and the scanners' reports to search. It describes those that search lacks.
 func (i *installedSearch) read(ctx context.Context, s *source, l *lister, search *triage.Search) []string {
 	search.Keep = func([]findings.Entry) []findings.Entry { return nil } // the reports only explain why a list is missing
 
-	warnings := s.fetchReports(ctx, l.scope, search, func(report *unstructured.Unstructured) {
+	i.gaps = s.fetchReports(ctx, l.scope, search, func(report *unstructured.Unstructured) {
 		i.Add(triage.NewPackageList(rhacs.ListPackages(report)))
 	})
 	switch {
 	case !search.Scanners.Uses(rhacs.Vulnerabilities().Provider):
 	case !isCentralConfigured():
-		warnings = append(warnings, "RHACS keeps its lists of packages in Central. To search them, set ROX_ENDPOINT and ROX_API_TOKEN.")
-	case len(warnings) == 0:
+		i.gaps = append(i.gaps, "RHACS keeps its lists of packages in Central. To search them, set ROX_ENDPOINT and ROX_API_TOKEN.")
+	case len(i.gaps) == 0:
 		i.remedy = remedyNoComponents
 	}
 
 	if !search.Scanners.UsesOnlyOthers(trivy.Vulnerabilities().Provider) {
-		warnings = append(warnings, i.readSBOMs(ctx, l)...)
+		i.gaps = append(i.gaps, i.readSBOMs(ctx, l)...)
 	}
 
 	reader := l.reader()
 	reader.Cluster = scannerLister{l}
-	return append(warnings, reader.ReadReports(ctx, search)...)
+	return reader.ReadReports(ctx, search)
 }
 
 // readSBOMs searches each SbomReport as it arrives, and describes those that are missing.
@@ -173,6 +182,9 @@ func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Scanners do not list software that was built from source or bundled."))
+		if len(strings.Fields(text)) > 1 {
+			printLine(cmd.ErrOrStderr(), "Every word must match. To search for alternatives, separate them with commas.")
+		}
 		if isCentralConfigured() {
 			printLine(cmd.ErrOrStderr(), "RHACS has no names of source packages, so also search for the installed name, such as liblzma5 for xz.")
 		}

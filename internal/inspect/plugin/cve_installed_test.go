@@ -126,6 +126,26 @@ func TestInstalledSearchesTheImageThatACronJobIsGoingToRun(t *testing.T) {
 		HaveField("Items", ConsistOf(HaveField("Workload", "CronJob/backup"))), HaveField("Complete", true)))
 }
 
+func TestInstalledIgnoresTheReportOnACronJobsPreviousImageWithTheSameTag(t *testing.T) {
+	s, cronJob := &storedResources{}, builder.CronJob("team-a", "backup")
+	cronJob.Spec.JobTemplate.Spec.Template.Spec.Containers = []corev1.Container{{Name: "nginx", Image: "restic:latest"}}
+	s.put(t, workloadKind("CronJob"), cronJob)
+	s.addScan("CronJob", "backup", "latest")
+	s.addSBOM("CronJob", "backup", "latest", "5.6.0")
+	NewWithT(t).Expect(s.searchInstalled(t, "xz")).To(And(HaveField("Items", BeEmpty()), HaveField("Complete", false)))
+}
+
+func TestInstalledIsCompleteIfThereAreContainersAndAllHaveAList(t *testing.T) {
+	g, s := NewWithT(t), &storedResources{}
+	g.Expect(s.searchInstalled(t, "curl").Complete).To(BeFalse())
+
+	s.addScannedStatefulSet(t, "db", "1", "1")
+	s.addSBOM("StatefulSet", "db", "1", "5.6.0")
+	s.items = append(s.items, *builder.SBOMReport("team-a", "ReplicaSet", "replaced", "nginx", "sha256:2", []any{"invalid"}, nil))
+	g.Expect(s.runInstalled(t, "curl")).To(And(HavePrefix("curl was not found"), Not(MatchRegexp("Warning|error|commas"))))
+	g.Expect(s.runInstalled(t, "curl xz")).To(ContainSubstring("separate them with commas"))
+}
+
 func TestInstalledNamesTheRemedyForMissingLists(t *testing.T) {
 	for want, change := range map[string]func(*storedResources){
 		"operator.sbomGenerationEnabled=true":                                       func(*storedResources) {},

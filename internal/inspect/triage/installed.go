@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -234,10 +235,10 @@ func (c *inventory) findWorkload(ctx context.Context, pod *corev1.Pod) (reader.R
 	return reader.Ref{Kind: reader.PodKind, Name: pod.Name}, nil
 }
 
-// findScannedDigest returns the digest that a container's current report has for an image's tag, or an empty string. It is the only
-// evidence about a container that has not started, such as a CronJob's.
+// findScannedDigest returns the digest that a container's current report has for an image's name and tag, or an empty string. It is
+// the only evidence about a container that has not started, such as a CronJob's.
 func (c *inventory) findScannedDigest(id findings.Identity, image string) string {
-	_, tag, _ := imagename.Split(image)
+	repository, tag, _ := imagename.Split(image)
 	for _, reportType := range c.types {
 		id.Provider = reportType.Provider
 		view := c.checkedViews[id]
@@ -245,7 +246,8 @@ func (c *inventory) findScannedDigest(id findings.Identity, image string) string
 			continue
 		}
 		for _, report := range view.Reports() {
-			if report.Artifact.Tag == cmp.Or(tag, "latest") {
+			// A mirror can change the start of the name.
+			if report.Artifact.Tag == cmp.Or(tag, "latest") && path.Base(report.Artifact.Repository) == path.Base(repository) {
 				return report.Artifact.Digest
 			}
 		}
