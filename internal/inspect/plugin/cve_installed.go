@@ -114,7 +114,7 @@ func (i *installedSearch) read(ctx context.Context, s *source, l *lister, search
 	}
 
 	if !search.Scanners.UsesOnlyOthers(trivy.Vulnerabilities().Provider) {
-		i.gaps = append(i.gaps, i.readSBOMs(ctx, l)...)
+		i.gaps = append(i.gaps, i.readSBOMs(ctx, l, search)...)
 	}
 
 	reader := l.reader()
@@ -123,11 +123,12 @@ func (i *installedSearch) read(ctx context.Context, s *source, l *lister, search
 }
 
 // readSBOMs searches each SbomReport as it arrives, and describes those that are missing.
-func (i *installedSearch) readSBOMs(ctx context.Context, l *lister) []string {
+func (i *installedSearch) readSBOMs(ctx context.Context, l *lister, search *triage.Search) []string {
 	var invalid []error
 	remedy := remedySBOMsOff
 	listing := l.List(ctx, sbomReports, func(item load.Item) {
 		remedy = remedyNoSBOM
+		search.MarkScanned(item.Namespace)
 		if err, isInvalid := item.Value.(error); isInvalid {
 			invalid = append(invalid, err)
 			return

@@ -146,6 +146,18 @@ func TestInstalledIsCompleteIfThereAreContainersAndAllHaveAList(t *testing.T) {
 	g.Expect(s.runInstalled(t, "curl xz")).To(ContainSubstring("separate them with commas"))
 }
 
+func TestInstalledSearchesAPlatformNamespaceThatHasOnlySBOMs(t *testing.T) {
+	s, proxy := &storedResources{}, builder.Pod("kube-system", "proxy", nil, "")
+	s.addScannedStatefulSet(t, "db", "1", "1")
+	s.addSBOM("StatefulSet", "db", "1", "5.8.1")
+
+	proxy.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "nginx", ImageID: "docker.io/library/nginx@sha256:2"}}
+	s.put(t, load.Pods, proxy)
+	packages := []any{builder.Component("apk", "xz", "5.6.0", nil)}
+	s.items = append(s.items, *builder.SBOMReport("kube-system", "Pod", "proxy", "nginx", "sha256:2", packages, nil))
+	NewWithT(t).Expect(s.searchInstalled(t, "xz@5.6.0").Items).To(ConsistOf(HaveField("Workload", "Pod/proxy")))
+}
+
 func TestInstalledNamesTheRemedyForMissingLists(t *testing.T) {
 	for want, change := range map[string]func(*storedResources){
 		"operator.sbomGenerationEnabled=true":                                       func(*storedResources) {},

@@ -185,6 +185,9 @@ func withListCoverage(c ContainerCoverage, isListed bool, remedy string) Contain
 	return c
 }
 
+// MarkScanned records that a scanner covers a namespace, so that the Basis does not skip it for a lack of vulnerability reports.
+func (s *Search) MarkScanned(namespace string) { s.inventory.scanned.Insert(namespace) }
+
 // podImage is the image of a container in one Pod. Its digests can be empty.
 type podImage struct {
 	name    string

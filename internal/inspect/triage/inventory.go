@@ -76,8 +76,8 @@ type inventory struct {
 	checkedViews map[findings.Identity]*reader.View
 	// views maps any other findings.Identity to the *reader.View that read has returned for it.
 	views sync.Map
-	// skipped holds the namespaces that checkCoverage has omitted.
-	skipped sets.Set[string]
+	// skipped holds the namespaces that checkCoverage has omitted, and scanned those that it must not omit.
+	skipped, scanned sets.Set[string]
 }
 
 func newInventory() *inventory {
@@ -85,7 +85,7 @@ func newInventory() *inventory {
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
 		reports: map[providerNamespace]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
-		templateImages: map[key][]string{}, kept: map[scanKey][]findings.Entry{}, types: SearchedReportTypes(),
+		templateImages: map[key][]string{}, kept: map[scanKey][]findings.Entry{}, types: SearchedReportTypes(), scanned: sets.New[string](),
 	}
 }
 
@@ -255,7 +255,7 @@ func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding
 			skipped.Delete(f.Namespace)
 		}
 	}
-	return skipped
+	return skipped.Difference(c.scanned)
 }
 
 // Object implements reader.Cluster. A resource of an unlisted kind is assumed to be a workload, so that its reports count.
