@@ -6,6 +6,7 @@ package decide
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -74,6 +75,22 @@ func (s *step) findFixesWithoutPolicy(v verdict) []string {
 		isClosed := item.Outcome == candorv1alpha1.OutcomeOutOfPolicy
 		return isClosed && !s.isReported(item.ID) && v.closeAs(item.ID) == candorv1alpha1.OutcomeResolved
 	})
+}
+
+// endPolicyGap returns the Finding with a record that a policy has returned, or nil if it needs none. It is for a verdict that changes
+// nothing else, such as the wait for a report.
+func (s *step) endPolicyGap() *candorv1alpha1.Finding {
+	if !s.IsGoverned || s.spec.History == nil || !history.IsInGap(s.spec.History.PolicyGaps) {
+		return nil
+	}
+
+	next, whole := copyForUpdate(s.current), *s.storedHistory()
+	if s.err != nil || s.stored() == nil {
+		return nil
+	}
+	whole.PolicyGaps = history.EndGap(whole.PolicyGaps, s.Now.Truncate(time.Second))
+	next.Spec.History = &whole
+	return next
 }
 
 // findPassedRules returns the rules that were closed without a fix, and pass now.

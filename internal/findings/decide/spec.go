@@ -34,6 +34,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		result.checkAt(s.Now.Add(s.untilProofCheck()))
 	}
 	if v.action == leave || s.err != nil {
+		result.Finding = s.endPolicyGap()
 		return result, s.err
 	}
 
