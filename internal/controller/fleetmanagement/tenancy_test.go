@@ -245,16 +245,16 @@ func drainQueue(q requestQueue) []string {
 	return all
 }
 
-func TestCompactNamespaceKeepsOnlyLabels(t *testing.T) {
+func TestCompactNamespaceKeepsOnlyLabelsAndTimes(t *testing.T) {
 	g := NewWithT(t)
 	n := namespaceMetadata()
 	n.ObjectMeta = metav1.ObjectMeta{
 		Name: "n", UID: "1", ResourceVersion: "2", Labels: map[string]string{"team": "a"}, Annotations: map[string]string{"long": "text"},
-		ManagedFields: []metav1.ManagedFieldsEntry{{Manager: "kubectl"}}, Finalizers: []string{"x"},
+		ManagedFields: []metav1.ManagedFieldsEntry{{Manager: "kubectl"}}, Finalizers: []string{"x"}, CreationTimestamp: metav1.Unix(1, 0),
 	}
 	kept, err := CompactNamespace(n)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(kept.(*metav1.PartialObjectMetadata).ObjectMeta).To(Equal(metav1.ObjectMeta{
-		Name: "n", UID: "1", ResourceVersion: "2", Labels: map[string]string{"team": "a"},
+		Name: "n", UID: "1", ResourceVersion: "2", Labels: map[string]string{"team": "a"}, CreationTimestamp: metav1.Unix(1, 0),
 	}))
 }

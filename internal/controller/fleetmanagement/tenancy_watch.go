@@ -100,12 +100,12 @@ func listNamespaces(ctx context.Context, reader client.Reader) ([]metav1.Partial
 	return list.Items, err
 }
 
-// CompactNamespace is a cache transform that reduces a Namespace's metadata to its name, UID, resourceVersion, labels and deletion time.
+// CompactNamespace is a cache transform that reduces a Namespace's metadata to its name, UID, resourceVersion, labels and timestamps.
 func CompactNamespace(o any) (any, error) {
 	if namespace, ok := o.(*metav1.PartialObjectMetadata); ok {
 		namespace.ObjectMeta = metav1.ObjectMeta{
 			Name: namespace.Name, UID: namespace.UID, ResourceVersion: namespace.ResourceVersion, Labels: namespace.Labels,
-			DeletionTimestamp: namespace.DeletionTimestamp,
+			CreationTimestamp: namespace.CreationTimestamp, DeletionTimestamp: namespace.DeletionTimestamp,
 		}
 	}
 	return o, nil

@@ -68,6 +68,8 @@ func findDeletion(r candorv1alpha1.NamespaceRecord, existing map[string]Namespac
 		return r.EndTime
 	case !exists:
 		return metav1.NewTime(now)
+	case !n.FirstFinding.IsZero() && n.Created.After(n.FirstFinding.Add(maxClockError)): // The oldest restored Finding has expired.
+		return metav1.Time{}
 	case n.Created.After(r.StartTime.Add(maxClockError)): // The namespace was recreated between two checks.
 		return metav1.NewTime(n.Created)
 	default:

@@ -32,6 +32,20 @@ var _ = Describe("ClusterSignalPolicies", func() {
 	trivy := []string{"trivy"}
 	critical, high := builder.Vulnerability("CVE-2034-0001", "curl", "CRITICAL"), builder.Vulnerability("CVE-2034-0002", "zlib", "HIGH")
 
+	It("record a namespace as deleted while it is still terminating", func(ctx SpecContext) {
+		p := NewPlatform(ctx, trivy)
+		t := p.AddTeam(ctx)
+		haveRecord := func(end OmegaMatcher) OmegaMatcher {
+			return HaveField("NamespaceRecords.Items", ContainElement(And(HaveField("Name", t.Name), HaveField("EndTime", end))))
+		}
+		t.Scan(ctx, "web", []any{high})
+		p.WaitForStatus(ctx, haveRecord(BeZero()))
+
+		t.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.Name}}) // No controller completes the deletion.
+		t.Delete(ctx, t.Finding(ctx, "web")())
+		p.WaitForStatus(ctx, haveRecord(Not(BeZero())))
+	})
+
 	It("act as one more policy in the namespaces that they select, without copies", func(ctx SpecContext) {
 		p := NewPlatform(ctx, trivy, func(s *ClusterPolicySpec) { s.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: 7} })
 		later, strict := p.AddTeam(ctx), NewTeam(ctx)

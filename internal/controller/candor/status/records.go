@@ -30,7 +30,9 @@ func (r ClusterSignalPolicyReconciler) recordNamespaces(
 
 	existing := make(map[string]history.Namespace, len(namespaces))
 	for i := range namespaces {
-		existing[namespaces[i].Name] = history.Namespace{Created: namespaces[i].CreationTimestamp.Time}
+		if n := &namespaces[i]; n.DeletionTimestamp.IsZero() { // A finalizer can keep a namespace long after its Findings.
+			existing[n.Name] = history.Namespace{Created: n.CreationTimestamp.Time}
+		}
 	}
 	for _, f := range all {
 		n, exists := existing[f.Namespace]
