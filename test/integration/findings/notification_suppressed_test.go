@@ -8,6 +8,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -48,6 +50,13 @@ var _ = Describe("Suppressed events", func() {
 		By("suppressing the whole Finding")
 		t.Apply(ctx, builder.Suppression(t.Name, "everything", t.Finding(ctx, "web")().Status.Fingerprint))
 		Expect(waitForMessage(2)).To(match.Substrings(`"ids":["CVE-2035-0002"]`, `"wholeFinding":true`, `"name":"everything"`))
+
+		By("recording the exceptions of a Finding that an earlier version has stored")
+		Settle(ctx)
+		forget := `[{"op":"remove","path":"/spec/history/exceptions"},{"op":"remove","path":"/spec/history/exceptionsDigest"}]`
+		Expect(Cluster.Client.Patch(ctx, t.Finding(ctx, "web")(), client.RawPatch(types.JSONPatchType, []byte(forget)))).To(Succeed())
+		RestartManager(ctx)
+		Eventually(t.Finding(ctx, "web")).Should(HaveField("Spec.History.Exceptions", Not(BeEmpty())))
 
 		Settle(ctx)
 		RestartManager(ctx)
