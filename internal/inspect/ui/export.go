@@ -60,6 +60,7 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 	e.describeMissing()
 	e.describeScope()
 	e.describeGaps()
+	e.describeRenamedIDs()
 	return e, ctx.Err()
 }
 

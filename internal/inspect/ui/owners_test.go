@@ -91,6 +91,6 @@ func TestADownloadCoversTheChosenPeriod(t *testing.T) {
 	g.Expect(serve(pages, "report.html?since=&until=2026-03-15", now)).To(
 		And(ContainSubstring("by owner today"), MatchRegexp(`finance</b>\s*<span[^>]*>1 container not scanned today`)))
 	for _, query := range []string{"since=soon", "until=soon", "since=2026-04-01"} {
-		g.Expect(serve(pages, "report.html?"+query, now)).To(MatchRegexp(`^400 .*(since|until)=.*: must`), query)
+		g.Expect(serve(pages, "report.html?"+query, now)).To(MatchRegexp(`^400 .*the (first|last) day \(.*\) must be a date`), query)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -30,6 +31,35 @@ func (e *Export) describeGaps() {
 		if x.Lacks.Has(load.ClusterPolicies) && !slices.Contains(e.Notes, note) {
 			e.Notes = append(e.Notes, note)
 		}
+	}
+}
+
+// describeRenamedIDs adds a note about the rows whose ID may have been another one at the end of the period. A Finding does not record when
+// it renamed an ID.
+func (e *Export) describeRenamedIDs() {
+	const maxNamed = 100
+
+	if !e.hasEnded {
+		return
+	}
+	mayBeRenamed := func(r *triage.Record) bool {
+		spec := &r.Finding.Spec
+		return len(spec.Tracking.RenamedIDs) > 0 && spec.History != nil && spec.History.ChangeTime.After(e.End)
+	}
+	var pairs []string
+	for d := range e.selectRows(mayBeRenamed) {
+		for _, r := range d.Finding.Spec.Tracking.RenamedIDs {
+			if findings.SameID(d.ID, r.ID) || findings.SameID(d.ID, r.FormerID) {
+				pairs = triage.AddName(pairs, r.FormerID+" is "+r.ID)
+			}
+		}
+	}
+
+	if len(pairs) > maxNamed {
+		pairs = append(pairs[:maxNamed], "and "+formatCount(len(pairs)-maxNamed, "other"))
+	}
+	if len(pairs) > 0 {
+		e.Notes = append(e.Notes, fmt.Sprintf("An earlier export can have another ID for the same advisory: %s.", strings.Join(pairs, ", ")))
 	}
 }
 
@@ -68,7 +98,10 @@ func (e *Export) describeOutages(x *index) []string {
 	if len(outages) > 0 {
 		texts = append(texts, fmt.Sprintf("The manager was not running %s. Changes in that time have a later date, or are missing.", joinSpans(outages)))
 	}
-	if x.IsManagerStopped {
+	changedLater := func(f candorv1alpha1.Finding) bool {
+		return f.Spec.History != nil && f.Spec.History.ChangeTime.After(e.End)
+	}
+	if x.IsManagerStopped && (!e.hasEnded || !slices.ContainsFunc(x.Findings, changedLater)) {
 		texts = append(texts, "The manager is not running, so the changes since it stopped are missing.")
 	}
 	return texts

@@ -152,10 +152,43 @@ func TestAnExportNamesOutagesAndDeletedNamespaces(t *testing.T) {
 	check(22, map[string]int{"shop": 1, "recreated": 19, "retired": 1}) // from a backup
 	g.Expect(missing(4, 9)).To(HaveSuffix("missing: recreated."))
 
+	restored := map[string]history.Namespace{"retired": {Created: march(22).Time, FirstFinding: march(2).Time}}
+	g.Expect(history.NextNamespaces(status.NamespaceRecords, restored, history.DefaultRetention, march(23).Time).Items).To(
+		ContainElement(And(HaveField("Name", "retired"), HaveField("StartTime", march(1)), HaveField("EndTime", BeZero()))))
+
 	for day := 30; day < 50; day += 2 {
 		status.Outages = history.AddGap(status.Outages, candorv1alpha1.TimeSpan{StartTime: march(day), EndTime: march(day + 1)})
 	}
 	g.Expect(status.Outages).To(HaveLen(8))
 	g.Expect(missing(4, 31)).To(ContainSubstring("not running from Mar 30"))
 	g.Expect(missing(4, 29)).NotTo(ContainSubstring("not running"))
+}
+
+func TestAStoppedManagerIsNoGapInAPeriodThatItOutlasted(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}}
+	w.reconcile(1)
+	w.flaws = append(w.flaws, 2)
+	w.reconcile(7)
+
+	s := load.Snapshot{Time: march(20).Time, Findings: []candorv1alpha1.Finding{*w.finding}, IsManagerStopped: true}
+	g.Expect(exportOf(t, s, 1, 5).Missing).To(BeEmpty())
+	g.Expect(exportOf(t, s, 1, 9).Missing).To(ConsistOf(HavePrefix("The manager is not running")))
+}
+
+func TestAnExportNamesBothIDsOfARenamedAdvisory(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}}
+	w.reconcile(1)
+	w.flaws = append(w.flaws, 2)
+	w.reconcile(7)
+	w.finding.Spec.Tracking.RenamedIDs = []candorv1alpha1.RenamedID{{ID: flawID(1), FormerID: "GHSA-old"}, {ID: flawID(2), FormerID: "GHSA-new"}}
+
+	s := load.Snapshot{Time: march(20).Time, Findings: []candorv1alpha1.Finding{*w.finding}}
+	g.Expect(rowsOf(t, exportOf(t, s, 1, 5))[0]["Missing data"]).To(HaveSuffix("same advisory: GHSA-old is CVE-2026-1001."))
+	g.Expect(rowsOf(t, exportOf(t, s, 1, 9))[0]["Missing data"]).NotTo(ContainSubstring("GHSA"))
+}
+
+func TestWrongDatesAreDescribedInTheWordsOfTheForm(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(parsePeriod("2026-03-10", "", march(5).Time)).Error().To(MatchError(And(HavePrefix("the first day (2026-03-10)"), Not(ContainSubstring("=")))))
+	g.Expect(parsePeriod("", "soon", march(5).Time)).Error().To(MatchError(And(HavePrefix("the last day (soon)"), Not(ContainSubstring("=")))))
 }

@@ -131,11 +131,11 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 func parsePeriod(since, until string, now time.Time) (triage.Period, error) {
 	first, err := triage.ParsePeriod("", since, "", now)
 	if err != nil {
-		return triage.Period{}, fmt.Errorf("correct the first day (%w)", err)
+		return triage.Period{}, fmt.Errorf("the first day (%s) must be a date such as 2026-11-01, and not in the future", since)
 	}
 	last, err := triage.ParsePeriod("", "", until, now)
 	if err != nil {
-		return triage.Period{}, fmt.Errorf("correct the last day (%w)", err)
+		return triage.Period{}, fmt.Errorf("the last day (%s) must be a date such as 2026-11-30", until)
 	}
 
 	if until != "" && last.Until.Before(first.Since) {
