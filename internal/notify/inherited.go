@@ -96,7 +96,7 @@ func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
 	if earlier.Namespace != f.Namespace || earlier.Spec.Source.Provider != f.Spec.Source.Provider || a == nil || b == nil {
 		return false
 	}
-	return a.Artifact.Repository == b.Artifact.Repository && earlier.Status.FirstSeenTime.Before(&f.Status.FirstSeenTime)
+	return findings.RepositoryOf(a) == findings.RepositoryOf(b) && earlier.Status.FirstSeenTime.Before(&f.Status.FirstSeenTime)
 }
 
 // knownOpenState returns the last state that the sink knows of f from before its end, or the zero state if it has confirmed none.

@@ -241,6 +241,14 @@ func TestProgramsReceiveAnInheritedFindingWithAMark(t *testing.T) {
 	}
 }
 
+func TestARunFromAnotherRegistryDoesNotStandForAnExploit(t *testing.T) {
+	l := newTimeline(t, sinkserver.Webhook, withEvents(candorv1alpha1.EventExploited))
+	mirrored := func(f *candorv1alpha1.Finding) { f.Spec.Evidence.Artifact.Registry = "mirror.example.com" }
+	l.Expect(append(l.runHourly(1), l.runHourly(1, mirrored)...)).To(BeEmpty())
+	l.Expect(l.runHourly(2, exploitedOn("2026-03-02"))).To(Equal([]string{"run-2 Exploited"}))
+	l.Expect(l.runHourly(2, exploitedOn("2026-03-02"), mirrored)).To(Equal([]string{"run-4 Exploited"}))
+}
+
 func TestWhatHappensBetweenTwoRunsIsAnnouncedOnce(t *testing.T) {
 	for name, l := range map[string]*timeline{
 		"chat":                      newTimeline(t, sinkserver.Slack, aboutSecrets),
