@@ -74,6 +74,8 @@ type checkReports struct {
 	id         findings.Identity
 	// hasObservedReason is true if the Finding has a spec.observedReason. Planner.Plan has already added that sentence as a warning.
 	hasObservedReason bool
+	// hasInvalidItem is true if a part of a report about the workload could not be read.
+	hasInvalidItem bool
 	// cluster has the namespace's revisions and Pods, and only the reports about the Finding's workload.
 	cluster  *inventory
 	messages map[reader.Ref][]findings.Message
@@ -133,12 +135,11 @@ func (c *checkReports) add(ctx context.Context, object *unstructured.Unstructure
 		}
 	}
 
-	// The second result describes invalid items, and is ignored. Nothing in this file checks whether a report is partial, so a failure
-	// that is only in an invalid item counts as not reported.
-	reports, _ := c.reportType.Read(object)
+	reports, drop := c.reportType.Read(object)
 	reports = slices.DeleteFunc(reports, func(r findings.Report) bool { return !c.isOwn(ctx, r.Subject) })
 	for _, report := range reports {
 		c.cluster.addReport(c.id.Provider, report)
+		c.hasInvalidItem = c.hasInvalidItem || drop != nil
 	}
 	if len(reports) == 0 || c.reportType.ListMessages == nil {
 		return
@@ -239,6 +240,9 @@ func (c *checkReports) describeUnreported(ids []string) []string {
 	}
 	if c.hasObservedReason {
 		return nil
+	}
+	if c.hasInvalidItem {
+		return []string{fmt.Sprintf("The current messages for %s may be missing, because a %s has an invalid item.", FormatNames(ids), c.reportType.Kind.Kind)}
 	}
 	return []string{fmt.Sprintf("No %s has %s as a failure of this resource now.", c.reportType.Kind.Kind, FormatNames(ids))}
 }

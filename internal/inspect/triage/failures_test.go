@@ -84,6 +84,8 @@ func TestAFailureGetsTheMessagesOfTheResourceThatAUserEdits(t *testing.T) {
 	ofCluster := resultsFor("ClusterRole/web", "a=fail")
 	builder.ClusterScoped(ofCluster)
 	builder.Scope("ClusterRole", "web")(ofCluster)
+	invalid := resultsFor(workload, "b=fail")
+	invalid.Object["results"] = append(invalid.Object["results"].([]any), "a=fail")
 	for name, test := range map[string]struct {
 		lister                           pagedReports
 		unlisted                         unlisted
@@ -96,6 +98,7 @@ func TestAFailureGetsTheMessagesOfTheResourceThatAUserEdits(t *testing.T) {
 		"a cluster resource":  {lister: reportsOf(ofCluster), spec: "source: {kind: ClusterRole, provider: policyreport/cluster}", message: "a=fail in web"},
 		"an error":            {lister: reportsOf(resultsFor(workload, "a=fail", "b=error"), resultsFor(pod, "b=error")), message: "a=fail in web", warning: "b=error in web"},
 		"another workload":    {lister: reportsOf(resultsFor("Deployment/db", "a=fail")), message: "stored", warning: "No PolicyReport has a"},
+		"an invalid item":     {lister: reportsOf(invalid), message: "stored", warning: "has an invalid item"},
 		"a known gap":         {spec: "observedReason: no results", message: "stored", warning: "no results"},
 		"unlisted Pods":       {unlisted: "Pod", message: "stored", warning: "Pods could not be listed"},
 		"no permission":       {lister: pagedReports{err: apierrors.NewForbidden(schema.GroupResource{}, "", nil)}, message: "stored", warning: "you cannot list"},
