@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/vex"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -128,6 +129,11 @@ func (o *options) exportOpenVEX(cmd *cobra.Command, sources []*source, author st
 		ask: func(ctx context.Context, c *cluster) ([]vex.Assessment, error) {
 			assessments, gaps, err := c.reports.Planner.Assess(ctx, c.Findings)
 			c.warnings = append(c.warnings, gaps...)
+			isNotAffected := func(a vex.Assessment) bool { return a.Status == candorv1alpha1.VEXNotAffected }
+			if !o.allNamespaces && slices.ContainsFunc(assessments, isNotAffected) {
+				c.warnings = append(c.warnings, "The status not_affected applies to an image wherever it runs, but only one namespace was read. "+
+					"To compare all workloads, add -A.")
+			}
 			return assessments, err
 		},
 		print: func(parts [][]vex.Assessment, g *grounds) error {
