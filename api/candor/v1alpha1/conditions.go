@@ -322,7 +322,7 @@ const (
 	// ReasonPullRequestOpen means that the pull request is open.
 	ReasonPullRequestOpen = "PullRequestOpen"
 	// ReasonPullRequestLeftAlone means that Candor will not close the open pull request. A user has changed it, or it was
-	// opened for another namespace or cluster.
+	// opened for another namespace or cluster. In an event, it can also mean that Candor does not recommend its own pull request.
 	ReasonPullRequestLeftAlone = "PullRequestLeftAlone"
 	// ReasonPullRequestMerged means that the pull request was merged.
 	ReasonPullRequestMerged = "PullRequestMerged"
