@@ -149,7 +149,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		return team
 	}
 
-	It("leads from a clone to a passing check, a Slack message and a pull request, and through an upgrade", func(ctx SpecContext) {
+	It("leads from a clone to a passing check, a Slack message and a pull request, and through an upgrade and back", func(ctx SpecContext) {
 		reader = newGuideReader(system)
 		reader.build(ctx)
 		team := followToPullRequest(ctx)
@@ -164,6 +164,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 
 		By("upgrading without the new admission.yaml, which has not changed")
 		const next = "99.0.0"
+		reader.run(ctx, "cp "+olmFile+" previous.yaml")
 		upgrade := documentedScripts("upgrade", "With OLM")[0]
 		reader.run(ctx, strings.Replace(withoutCommands(upgrade, []string{"admission.yaml"}), "olm-images", "olm-images VERSION="+next, 1))
 		waitForCSV(ctx, next)
@@ -180,6 +181,17 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=release-files")
 		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(BeEmpty())
 		Expect(memoryLimit(ctx)).To(Equal("1Gi"))
+
+		By("going back to the previous version")
+		listUIDs := []string{"-n", team, "get", "findings", "-l", "candor.dev/state=open", "-o", "jsonpath={.items[*].metadata.uid}"}
+		uids := strings.Fields(kubectl(ctx, listUIDs...))
+		Expect(uids).NotTo(BeEmpty())
+		reader.run(ctx, documentedScripts("upgrade", "Go back with OLM")[0])
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", system, "get", "pods", "-o", "name").WithTimeout(4 * time.Minute).Should(BeEmpty())
+		reader.run(ctx, strings.Replace(documentedScripts("olm", installStep)[0], olmFile, "previous.yaml", 1))
+		Expect(kubectl(ctx, "-n", system, "get", "clusterserviceversions", "-o", "name")).To(And(ContainSubstring("candor.v"), Not(ContainSubstring(next))))
+		waitUntilAvailable(ctx)
+		Expect(strings.Fields(kubectl(ctx, listUIDs...))).To(ContainElements(uids))
 
 		By("creating a Pipeline, whose controller is disabled") // last, because it makes the check fail
 		kubectl(ctx, "-n", team, "apply", "-f", "config/samples/fleetmanagement_v1alpha1_pipeline.yaml")

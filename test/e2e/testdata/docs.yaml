@@ -34,6 +34,7 @@ skip:
 - make olm-images
 - release-files/olm.yaml
 - subscription.operators.coreos.com
+- delete clusterserviceversion
 # Require several clusters; test/integration/clusters runs them.
 - --context=
 # Requires a hub; the specs of the pullrequest controller start one.
