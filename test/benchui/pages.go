@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -81,7 +80,7 @@ func (s *site) measure(ctx context.Context, start func(output *bufio.Scanner) er
 	if err := start(bufio.NewScanner(output)); err != nil {
 		return fmt.Errorf("starting %s: %w", s.process, err)
 	}
-	go func() { _, _ = io.Copy(os.Stderr, output) }()
+	go func() { _, _ = io.Copy(io.Discard, output) }()
 	s.report("start")
 
 	for _, path := range selected {

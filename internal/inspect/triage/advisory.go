@@ -29,9 +29,21 @@ func (s *Search) Advisory(id string) Advisory {
 	return a
 }
 
+// packageURLOf returns an empty string if no report has one.
+func (c *inventory) packageURLOf(p installedPackage) string {
+	for _, list := range c.described[p.digest] {
+		for _, shared := range list {
+			if d := shared.Value(); d.PackageURL != "" && p == (installedPackage{p.digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}) {
+				return d.PackageURL
+			}
+		}
+	}
+	return c.packageURLs[p]
+}
+
 // addDescription keeps the facts in a report that entries omit.
 func (c *inventory) addDescription(d findings.Description) {
-	if d.PackageURL != "" {
+	if d.PackageURL != "" && d.Digest != "" {
 		c.packageURLs[installedPackage{d.Digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}] = d.PackageURL
 	}
 

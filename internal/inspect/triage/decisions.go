@@ -155,7 +155,7 @@ func (p *Planner) Assess(ctx context.Context, list []candorv1alpha1.Finding) ([]
 		}
 		result := vex.Assessment{
 			Image: candorv1alpha1.Artifact{Repository: key.repository, Digest: key.digest}, VulnerabilityID: key.id,
-			PackageURL: vex.TrimPackageURL(p.Search.inventory.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
+			PackageURL: vex.TrimPackageURL(p.Search.inventory.packageURLOf(key.installedPackage)), Status: statusOf(a.rule),
 			Justification: string(a.rule.Spec.Justification), Reason: a.rule.Spec.Reason,
 		}
 		subject := fmt.Sprintf("%s in package %s of image %s", key.id, key.name, key.repository)

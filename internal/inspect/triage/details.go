@@ -26,12 +26,20 @@ type Detail struct {
 	Entries []findings.Entry
 	// Image is the image that the Finding's container runs now, or ran last.
 	Image *ScannedImage
+	*decided
+}
+
+// decided explains why an ID is suppressed. It is separate, because a page has a Detail for each ID in each Finding.
+type decided struct {
 	// Decisions holds the rules that suppressed the ID at the time that the Record describes, or when the ID was closed. They have no IDs
 	// or packages.
 	Decisions []Decision
 	// MayLackDecisions is true for a suppressed ID whose rules were not recorded, or may have exceeded the history's size limit.
 	MayLackDecisions bool
 }
+
+// undecided is shared by all Details that are not suppressed.
+var undecided decided
 
 // ScannedImage is the image of a Finding's container.
 type ScannedImage struct {
@@ -126,7 +134,7 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 	for _, r := range records {
 		first := len(details)
 		for _, id := range r.IDs {
-			d := Detail{ID: id, Record: r, Image: image}
+			d := Detail{ID: id, Record: r, Image: image, decided: &undecided}
 			// The entries of an open Finding describe the present, so they do not apply to its closed IDs. A Finding that is not open keeps
 			// its last evidence, which describes the IDs that it had last.
 			if r.Outcome == "" || !isOpen {

@@ -26,7 +26,7 @@ type Fix struct {
 
 // LastFix returns the latest fix of IDs that are not open again, or nil. The Finding can still be open because of other IDs.
 func LastFix(f *candorv1alpha1.Finding) *Fix {
-	fixed := listFixedItems(f)
+	fixed := listFixedItems(f, func(candorv1alpha1.EntryDates) bool { return true })
 	if len(fixed) == 0 {
 		return nil
 	}
@@ -39,14 +39,23 @@ func LastFix(f *candorv1alpha1.Finding) *Fix {
 }
 
 // listFixedItems omits the IDs that are open again. If an ID returns after more than 7 days, the history also keeps its earlier fix.
-func listFixedItems(f *candorv1alpha1.Finding) []history.Item {
-	fixed := slices.DeleteFunc(history.ClosedEntries(f.Spec.History), func(item history.Item) bool { return !item.IsFixed() })
+func listFixedItems(f *candorv1alpha1.Finding, isWanted func(candorv1alpha1.EntryDates) bool) []history.Item {
+	if f.Spec.History == nil {
+		return nil
+	}
+
+	var fixed []history.Item
+	for item := range history.Items(f.Spec.History.Closed) {
+		if item.IsFixed() && isWanted(item.EntryDates) {
+			fixed = append(fixed, item)
+		}
+	}
 	if len(fixed) == 0 {
 		return nil
 	}
 
 	open := sets.New[string]()
-	for _, item := range history.OpenEntries(f.Spec.History) {
+	for item := range history.Items(f.Spec.History.Open) {
 		open.Insert(history.Key(item.ID))
 	}
 	return slices.DeleteFunc(fixed, func(item history.Item) bool { return open.Has(history.Key(item.ID)) })

@@ -78,7 +78,7 @@ func TestAnUpdateIsCompletedForADayUnlessItsVulnerabilitiesReturn(t *testing.T) 
 }
 
 func TestASeverityWhoseOnlyIDIsExploitedKeepsItsDeadline(t *testing.T) {
-	r := &Record{IDs: []string{"CVE-1"}, IsExploited: true}
+	r := &Record{IDs: []string{"CVE-1"}, IsExploited: true, closing: &closing{}, rareDates: &rareDates{}}
 	r.period().Start, r.period().Due = noon, noon.Add(72*time.Hour)
 
 	timer := newFixTimer(findings.High)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"sync"
 	"time"
+	"unique"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -68,6 +69,8 @@ type inventory struct {
 	// packageURLs and advisories hold the facts in the reports that entries omit.
 	packageURLs map[installedPackage]string
 	advisories  map[string]Advisory
+	// described replaces packageURLs for the reports that share their descriptions. It has the lists for each digest.
+	described map[string][][]unique.Handle[findings.Description]
 	// invalid describes all invalid reports, and unreadable those that may refer to any workload.
 	invalid, unreadable []string
 	// checked caches the result of checkCoverage.
@@ -86,6 +89,7 @@ func newInventory() *inventory {
 		reports: map[providerNamespace]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 		templateImages: map[key][]string{}, kept: map[scanKey][]findings.Entry{}, types: SearchedReportTypes(), scanned: sets.New[string](),
+		described: map[string][][]unique.Handle[findings.Description]{},
 	}
 }
 

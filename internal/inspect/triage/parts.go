@@ -234,10 +234,9 @@ func (p *reportPart) addListed(s *Search) {
 	scan := scanKey{p.content.list, report.Artifact.Digest}
 	if _, isKnown := s.inventory.kept[scan]; !isKnown {
 		for _, shared := range p.content.shared {
-			d := shared.Value()
-			d.Digest = scan.digest
-			s.inventory.addDescription(d)
+			s.inventory.addDescription(shared.Value())
 		}
+		s.inventory.described[scan.digest] = append(s.inventory.described[scan.digest], p.content.shared)
 		s.inventory.kept[scan] = s.keep(&report, p.content.Entries[0])
 	}
 

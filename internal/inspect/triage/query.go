@@ -287,7 +287,10 @@ func (q Query) Keep() func([]findings.Entry) []findings.Entry {
 
 // filter returns the matching entries in a new slice, so that the other entries can be freed. Only its whole ID finds a failed check.
 func (q Query) filter(entries []findings.Entry) []findings.Entry {
-	var found []findings.Entry
+	return q.appendMatches(nil, entries)
+}
+
+func (q Query) appendMatches(found, entries []findings.Entry) []findings.Entry {
 	for i := range entries {
 		e := &entries[i]
 		if !q.Matches(e) {

@@ -27,7 +27,7 @@ func (p *Planner) ListPastDetails(records []*Record) []*Detail {
 	details, pointers := make([]Detail, 0, count), make([]*Detail, 0, count)
 	for _, r := range records {
 		for _, id := range r.IDs {
-			details = append(details, Detail{ID: id, Record: r})
+			details = append(details, Detail{ID: id, Record: r, decided: &undecided})
 			pointers = append(pointers, &details[len(details)-1])
 		}
 		if r.Suppressed {
@@ -104,6 +104,7 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 	recorded := history.ExceptionsAt(h, p.decisionTime(r))
 	for i := range details {
 		d := &details[i]
+		d.decided = &decided{}
 		for _, key := range append(listKeys(r.Finding, d.ID), history.WholeFinding) {
 			for _, e := range recorded[key] {
 				if e.Rule == "" {

@@ -24,9 +24,12 @@ import (
 // Record holds IDs of one Finding that have the same history and the same deadline. An ID that returns more than 7 days after its fix is
 // in several Records. After an earlier return it has only one.
 type Record struct {
-	Finding *candorv1alpha1.Finding
-	IDs     []string
-	RecordDates
+	Finding       *candorv1alpha1.Finding
+	IDs           []string
+	Change        candorv1alpha1.Change
+	FirstSeenTime metav1.Time
+	*closing
+	*rareDates
 	// Cluster names the Finding's cluster. The caller sets it if Records of several clusters are counted together.
 	Cluster  string
 	Deadline deadline.Period
@@ -35,6 +38,8 @@ type Record struct {
 	Rank            findings.Rank
 	IsExploited     bool
 	IsVulnerability bool
+	NoFix           bool
+	Suppressed      bool
 	// IsLastKnown is true for the vulnerabilities that a Finding had when it became stale. Nothing shows that they are gone, so they count
 	// as open although they have an Outcome.
 	IsLastKnown bool
@@ -42,8 +47,6 @@ type Record struct {
 	isCheck bool
 	// pausedPeriod is the Deadline that suppressed IDs had before the suppression. It is nil for other IDs.
 	pausedPeriod *deadline.Period
-	// at is the time that the Record describes, or zero for now.
-	at time.Time
 }
 
 // RecordState is the state of a Record in one word. IDs that were closed without a fix have the name of their outcome.
@@ -98,6 +101,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
+	var previous *Record
 
 	// policiesAt returns the policies that set the deadlines at a time. Adjacent groups usually ask for the same time.
 	var policiesTime *time.Time
@@ -144,12 +148,13 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 				continue
 			}
 			last = &Record{
-				Finding: f, IDs: ids[i : i+1], RecordDates: newRecordDates(&dates), Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
-				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability, at: at,
+				Finding: f, IDs: ids[i : i+1], Exploit: exploit,
+				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability,
 				isCheck: !isVulnerability && reportTypeOf(f).Class == findings.ClassCheck,
 			}
+			last.setDates(&dates, at, previous)
 			last.setDeadline(&dates, policiesAt(cmp.Or(dates.ClosedTime.Time, at)))
-			records = append(records, last)
+			records, previous = append(records, last), last
 		}
 	}
 	if h == nil {
@@ -330,9 +335,6 @@ func (r *Record) IsOpenVulnerability() bool {
 
 // IsFixed reports whether a scan proved that the IDs are gone.
 func (r *Record) IsFixed() bool { return r.Outcome == candorv1alpha1.OutcomeResolved }
-
-// TimeToFix returns how long closed IDs were open. Time spent suppressed does not count.
-func (r *Record) TimeToFix() time.Duration { return r.timeToFix }
 
 // IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
 func (r *Record) IsPresentDuring(start, end time.Time) bool {

@@ -243,9 +243,11 @@ func TestFindingsAndVulnerabilitiesHaveTheSameOrder(t *testing.T) {
 
 func TestLastKnownIDsSortByUrgencyAmongTheReportedOnes(t *testing.T) {
 	stale := closedAgo("", 1, candorv1alpha1.OutcomeStale, "").EntryDates
-	lastKnown := &Record{Rank: findings.High, IsLastKnown: true, RecordDates: newRecordDates(&stale)}
-	exploited := &Record{Rank: findings.High, IsExploited: true}
-	low := &Record{Rank: findings.Low}
+	lastKnown := &Record{IsLastKnown: true}
+	stale.Severity = candorv1alpha1.SeverityHigh
+	lastKnown.setDates(&stale, time.Time{}, nil)
+	exploited := &Record{Rank: findings.High, IsExploited: true, closing: &closing{}, rareDates: &rareDates{}}
+	low := &Record{Rank: findings.Low, closing: &closing{}, rareDates: &rareDates{}}
 
 	sorted := slices.SortedFunc(slices.Values([]*Record{lastKnown, low, exploited}), CompareRecords)
 

@@ -54,6 +54,9 @@ func TestSkippingKnownListsChangesNoReport(t *testing.T) {
 	g.Expect(got.reports).To(Equal(want.reports))
 	g.Expect(got.invalid).To(And(Equal(want.invalid), HaveLen(3)))
 	g.Expect(got.advisories).To(Equal(want.advisories))
-	g.Expect(got.packageURLs).To(And(Equal(want.packageURLs), HaveLen(2)))
+	g.Expect(want.packageURLs).To(HaveLen(2))
+	for installed, url := range want.packageURLs {
+		g.Expect(got.packageURLOf(installed)).To(Equal(url))
+	}
 	g.Expect(parts[2].content).To(BeIdenticalTo(parts[0].content))
 }

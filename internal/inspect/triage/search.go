@@ -119,7 +119,9 @@ type run struct {
 // accepts. It applies no policy and no Suppression to the reports, so it also finds entries that are suppressed or in no Finding.
 // `kubectl candor cve` and the pages call it, after Prepare.
 func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Result {
-	r := &run{query: q, occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
+	r := &run{query: q, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
+	r.occurrences = make([]Occurrence, 0, s.countMatches(q, includes)) // growing in steps would need more than twice the memory
+	var found []findings.Entry
 	for i := range s.index.reported {
 		t := &s.index.reported[i]
 		if !includes(t.id.Namespace, t.workload) {
@@ -127,7 +129,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 		}
 		before := len(r.occurrences)
 		for _, image := range t.images {
-			found := q.In(t.id, image.artifact).filter(image.entries)
+			found = q.In(t.id, image.artifact).appendMatches(found[:0], image.entries)
 			r.add(t.id, image.name, withRecordedRanks(found, s.index.byIdentity[t.id]), false)
 		}
 		if len(r.occurrences) == before {
@@ -153,6 +155,26 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 	}
 	warnings := slices.Concat(r.describeUnread(s.index.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
 	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
+}
+
+// countMatches returns at least the number of occurrences that Run finds in the reports.
+func (s *Search) countMatches(q Query, includes func(namespace, workload string) bool) (count int) {
+	for i := range s.index.reported {
+		t := &s.index.reported[i]
+		if !includes(t.id.Namespace, t.workload) {
+			continue
+		}
+
+		for _, image := range t.images {
+			left := q.In(t.id, image.artifact)
+			for n := range image.entries {
+				if left.Matches(&image.entries[n]) {
+					count++
+				}
+			}
+		}
+	}
+	return count
 }
 
 // searchFinding searches the entries and the history that f stores. isWithdrawn is true if f is stale because all of its IDs have left
@@ -232,9 +254,10 @@ func outcomeOf(f *candorv1alpha1.Finding) candorv1alpha1.Outcome {
 
 func (s *run) add(id findings.Identity, image string, entries []findings.Entry, isLastKnown bool) {
 	s.searched++
+	workload := id.Kind + "/" + id.Name
 	for _, e := range entries {
 		s.occurrences = append(s.occurrences, Occurrence{
-			Namespace: id.Namespace, Workload: id.Kind + "/" + id.Name, Container: id.Container, Severity: e.Rank.String(),
+			Namespace: id.Namespace, Workload: workload, Container: id.Container, Severity: e.Rank.String(),
 			Image: image, ID: e.ID, Package: e.Package, Installed: e.Installed, Fixed: e.Fixed, File: e.File, IsLastKnown: isLastKnown,
 		})
 	}

@@ -141,7 +141,7 @@ func (h *History) DueFirst() []string {
 	for _, r := range ListRecords(f, h.Policies) {
 		if r.Outcome == "" && r.Deadline.Due.Equal(f.Status.DueTime.Time) {
 			for _, id := range r.IDs {
-				items = append(items, history.Item{ID: id, EntryDates: candorv1alpha1.EntryDates{Severity: r.Severity, Exploited: r.IsExploited}})
+				items = append(items, history.Item{ID: id, EntryDates: candorv1alpha1.EntryDates{Severity: r.Rank.Severity(), Exploited: r.IsExploited}})
 			}
 		}
 	}

@@ -50,15 +50,12 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 			continue
 		}
 		// The history of a replaced Finding continues in its successor, which has the same fixes.
-		if !HasPackages(f) || f.Spec.History == nil || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
+		if !HasPackages(f) || outcomeOf(f) == candorv1alpha1.OutcomeReplaced {
 			continue
 		}
-		if !history.HasGroup(f.Spec.History.Closed, func(group candorv1alpha1.EntryGroup) bool { return isRecent(group.EntryDates) }) {
-			continue // most histories need not be split into their IDs
-		}
 
-		for _, item := range listFixedItems(f) {
-			if item.Suppressed || !isRecent(item.EntryDates) {
+		for _, item := range listFixedItems(f, isRecent) {
+			if item.Suppressed {
 				continue
 			}
 			if byImage[item.FixedBy] == nil {

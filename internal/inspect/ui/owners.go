@@ -29,14 +29,19 @@ func (v *view) namespacesIn(x *index) []string {
 
 // listOpenFindings returns copies of x's open and suppressed Findings that have the selected namespace and owner.
 func (v *view) listOpenFindings(x *index) []candorv1alpha1.Finding {
-	var open []candorv1alpha1.Finding
+	var open []*candorv1alpha1.Finding
 	for _, p := range x.ranked {
 		isOpen := p.State() == candorv1alpha1.FindingOpen || p.State() == candorv1alpha1.FindingSuppressed
 		if isOpen && v.includes(p.Resource()) {
-			open = append(open, *p.Resource())
+			open = append(open, p.Resource())
 		}
 	}
-	return open
+
+	copies := make([]candorv1alpha1.Finding, len(open)) // growing in steps would allocate five times as much
+	for i, f := range open {
+		copies[i] = *f
+	}
+	return copies
 }
 
 func (v *view) hasOwners() bool {

@@ -126,7 +126,11 @@ func (v *view) search(q triage.Query) []triage.Occurrence {
 		for i := range found.Occurrences {
 			found.Occurrences[i].Cluster = v.clusterOf(x)
 		}
-		all = append(all, found.Occurrences...)
+		if all == nil { // a copy would double the memory
+			all = found.Occurrences
+		} else {
+			all = append(all, found.Occurrences...)
+		}
 		v.Gaps = append(v.Gaps, triage.InCluster(v.clusterOf(x), found.Warnings)...)
 	}
 	return all

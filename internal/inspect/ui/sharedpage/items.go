@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -22,6 +23,8 @@ func compact(value any) {
 	switch v := value.(type) {
 	case *fleetmanagementv1alpha1.Pipeline:
 		v.Spec.Contents = "" // can include credentials
+	case *candorv1alpha1.Finding:
+		v.Spec.Tracking.InstalledPackages = "" // only the manager compares them
 	case triage.Part:
 		triage.ShareEntries(v)
 	}
