@@ -17,10 +17,21 @@ import (
 
 // OfItem returns the urgency of an open ID in f's history. It has no EPSS, which a history does not store.
 func OfItem(f *candorv1alpha1.Finding, item history.Item, now time.Time) Entry {
+	return ofItem(f, item, listMissedDeadlines(f, now), now)
+}
+
+// listMissedDeadlines returns the policies with f's deadlines if f is overdue. Otherwise, none of its IDs can be.
+func listMissedDeadlines(f *candorv1alpha1.Finding, now time.Time) []candorv1alpha1.SignalPolicy {
+	if !hasPassed(f.Status.DueTime.Time, now) {
+		return nil
+	}
+	return deadline.RecordedAt(f, time.Time{})
+}
+
+func ofItem(f *candorv1alpha1.Finding, item history.Item, missed []candorv1alpha1.SignalPolicy, now time.Time) Entry {
 	e := Entry{IsExploited: isExploited(f, item.ID), IsFixable: !item.NoFix, IsCheck: hasChecks(f), Rank: item.Rank()}
-	if hasPassed(f.Status.DueTime.Time, now) {
-		period := deadline.PeriodForItem(deadline.RecordedAt(f, time.Time{}), f, item)
-		e.IsOverdue = hasPassed(period.Due, now)
+	if len(missed) > 0 {
+		e.IsOverdue = hasPassed(deadline.PeriodForItem(missed, f, item).Due, now)
 	}
 	return e
 }
@@ -32,17 +43,18 @@ func OfOpenIDs(f *candorv1alpha1.Finding, now time.Time) iter.Seq2[string, Entry
 			return
 		}
 
+		missed := listMissedDeadlines(f, now)
 		for group := range history.Groups(f.Spec.History.Open) {
 			if group.Suppressed {
 				continue
 			}
 
 			// Only exploits tell the IDs of a group apart.
-			common := OfItem(f, history.Item{EntryDates: group.EntryDates}, now)
+			common := ofItem(f, history.Item{EntryDates: group.EntryDates}, missed, now)
 			for _, id := range history.SplitIDs(group.IDs) {
 				e := common
 				if isExploited(f, id) {
-					e = OfItem(f, history.Item{ID: id, EntryDates: group.EntryDates}, now)
+					e = ofItem(f, history.Item{ID: id, EntryDates: group.EntryDates}, missed, now)
 				}
 				if !yield(id, e) {
 					return
