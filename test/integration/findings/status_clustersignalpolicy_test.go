@@ -41,9 +41,11 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		t.Scan(ctx, "web", []any{high})
 		p.WaitForStatus(ctx, haveRecord(BeZero()))
 
-		t.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.Name}}) // No controller completes the deletion.
-		t.Delete(ctx, t.Finding(ctx, "web")())
-		p.WaitForStatus(ctx, haveRecord(Not(BeZero())))
+		namespace := &corev1.Namespace{}
+		Expect(Cluster.Client.Get(ctx, client.ObjectKey{Name: t.Name}, namespace)).To(Succeed())
+		t.Delete(ctx, namespace, t.Finding(ctx, "web")()) // No controller completes the deletion.
+		wasRecreated := Equal(namespace.CreationTimestamp)
+		p.WaitForStatus(ctx, haveRecord(Not(Or(BeZero(), wasRecreated))))
 	})
 
 	It("act as one more policy in the namespaces that they select, without copies", func(ctx SpecContext) {
