@@ -29,6 +29,7 @@ var (
 	minSeverity = flag.String("min-severity", "LOW", "Lowest severity that the policy selects")
 	weeks       = flag.Int("weeks", 13, "Number of weekly scans in each history")
 	only        = flag.String("only", "", "Regular expression that selects the rows, such as '^top' or '^(ui|shared) '")
+	skip        = flag.String("skip", "^$", "Regular expression for the rows to omit")
 	bin         = flag.String("bin", "bin", "Directory with kubectl-candor and candor-ui")
 	skipKubectl = flag.Bool("skip-kubectl", false, "Do not measure kubectl, which takes about half of the time")
 )
@@ -99,6 +100,12 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("--only: %w", err)
 	}
+	exclusion, err := regexp.Compile(*skip)
+	if err != nil {
+		return fmt.Errorf("--skip: %w", err)
+	}
+	isSelected := func(row string) bool { return selection.MatchString(row) && !exclusion.MatchString(row) }
+
 	lowest := findings.RankOf(*minSeverity)
 	if lowest == findings.Unknown || *weeks < 1 {
 		return errors.New("set --min-severity to LOW, MEDIUM, HIGH or CRITICAL, and --weeks to at least 1")
@@ -115,7 +122,7 @@ func run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		b := &bench{containers, s, selection.MatchString, map[string]cost{}}
+		b := &bench{containers, s, isSelected, map[string]cost{}}
 		if err := errors.Join(b.measureCommands(ctx), b.measurePluginPages(ctx), b.measureSharedPage(ctx), s.stop()); err != nil {
 			return err
 		}
