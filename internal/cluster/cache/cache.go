@@ -38,7 +38,7 @@ const (
 	// IndexAttempted has a single key, "true", which selects the Explanations with at least one attempt. Other Explanations do not count
 	// towards a budget.
 	IndexAttempted = "attempted"
-	// IndexWorkload indexes Findings by the BucketKey of their workload.
+	// IndexWorkload indexes Findings and ImageUpdates by the BucketKey of their workloads.
 	IndexWorkload = "workload"
 )
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -16,13 +17,13 @@ import (
 )
 
 // PodHandler receives a changed Pod with its workload. The Pod has only its images, and the state of its containers.
-type PodHandler func(ctx context.Context, workload reader.Ref, pod *unstructured.Unstructured)
+type PodHandler func(ctx context.Context, workload reader.Ref, pod *corev1.Pod)
 
 // SetPodHandler lets a second controller use the report controller's watch for Pods.
 func (c *Cluster) SetPodHandler(handler PodHandler) { c.podHandler.Store(&handler) }
 
 // CallPodHandler passes a change to the PodHandler, if there is one.
-func (c *Cluster) CallPodHandler(ctx context.Context, workload reader.Ref, pod *unstructured.Unstructured) {
+func (c *Cluster) CallPodHandler(ctx context.Context, workload reader.Ref, pod *corev1.Pod) {
 	if handler := c.podHandler.Load(); handler != nil {
 		(*handler)(ctx, workload, pod)
 	}

@@ -34,7 +34,7 @@ func TestAnObsoleteImageUpdateOutlastsItsRetentionWhileItObjects(t *testing.T) {
 	r := &Reconciler{}
 	r.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(u).Build()
 	r.Clock = clocktesting.NewFakeClock(start.Add(30 * obsoleteRetention))
-	r.assemble()
+	r.assemble(nil)
 	g.Expect(r.scans.slots.restore(t.Context())).To(Succeed())
 
 	g.Expect(r.retire(t.Context(), u)).To(HaveField("Gone", false))

@@ -9,21 +9,23 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // indexResult indexes ImageUpdates by the digests in their rollout.Results. Most have none.
 const indexResult = "result"
 
-func resultKeys(o client.Object) []string {
+func resultKeys(u *candorv1alpha1.ImageUpdate) []string {
 	digests := sets.New[string]()
-	for _, result := range rollout.ListResults(o.(*candorv1alpha1.ImageUpdate)) {
+	for _, result := range rollout.ListResults(u) {
 		digests.Insert(result.Digest)
 	}
 	return digests.UnsortedList()
@@ -31,7 +33,7 @@ func resultKeys(o client.Object) []string {
 
 // witnesses passes the results of rollouts between ImageUpdates.
 type witnesses struct {
-	client client.Reader
+	cached ctrlcache.Cache
 }
 
 // apply gives u's candidates their rolloutResult.
@@ -46,14 +48,11 @@ func (w witnesses) apply(ctx context.Context, u *candorv1alpha1.ImageUpdate) err
 
 	var others []*candorv1alpha1.ImageUpdate
 	for digest := range digests {
-		var list candorv1alpha1.ImageUpdateList
-		err := w.client.List(ctx, &list, client.MatchingFields{indexResult: digest}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+		updates, err := cache.ListByInformerIndex(ctx, w.cached, &candorv1alpha1.ImageUpdate{}, indexResult, digest)
 		if err != nil {
 			return fmt.Errorf("listing the ImageUpdates that have deployed an image: %w", err)
 		}
-		for i := range list.Items {
-			others = append(others, &list.Items[i])
-		}
+		others = append(others, updates...)
 	}
 
 	rollout.ApplyResults(u, others)
@@ -68,12 +67,10 @@ func (w witnesses) listReaders(ctx context.Context, o client.Object) []reconcile
 		return nil
 	}
 
-	var list candorv1alpha1.ImageUpdateList
-	_ = w.client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
+	updates, _ := cache.ListCachedObjects(ctx, w.cached, &candorv1alpha1.ImageUpdate{}) // reading the cache does not fail
 
 	var requests []reconcile.Request
-	for i := range list.Items {
-		u := &list.Items[i]
+	for _, u := range updates {
 		if u.UID != witness.UID && len(u.Spec.Containers) > 0 && rollout.LearnsFrom(u, witness) && rollout.Cites(u, results) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
 		}

@@ -11,16 +11,16 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -38,6 +38,7 @@ const (
 // podReader keeps status.rollouts current. It holds no Pods: it reads those of a workload when rollout.MayChange or rollout.Recheck say so.
 type podReader struct {
 	*Sources
+	cached  ctrlcache.Cache
 	workers *workers
 
 	// changes maps the UID of an ImageUpdate to a map from each container with a changed Pod to the number of that change. A stored
@@ -157,22 +158,27 @@ func (r *podReader) findWorkload(ctx context.Context, pod client.Object) reader.
 	return workload
 }
 
+// workloadKeys returns u's keys in cache.IndexWorkload.
+func workloadKeys(u *candorv1alpha1.ImageUpdate) []string {
+	var keys []string
+	for _, c := range rollout.ListContainers(u) {
+		keys = append(keys, cache.BucketKey(u.Namespace, c.Name))
+	}
+	return keys
+}
+
 // handleChange enqueues the ImageUpdates whose record a changed Pod of a workload can change.
-func (r *podReader) handleChange(ctx context.Context, workload reader.Ref, changed *unstructured.Unstructured) {
-	var list candorv1alpha1.ImageUpdateList
-	_ = r.Client.List(ctx, &list, client.InNamespace(changed.GetNamespace()), // reading the cache does not fail
-		client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+func (r *podReader) handleChange(ctx context.Context, workload reader.Ref, pod *corev1.Pod) {
+	key := cache.BucketKey(pod.Namespace, workload.Name)
+	updates, err := cache.ListByInformerIndex(ctx, r.cached, &candorv1alpha1.ImageUpdate{}, cache.IndexWorkload, key)
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list the ImageUpdates for a Pod")
+	}
 
-	decode := sync.OnceValue(func() *corev1.Pod {
-		var pod corev1.Pod
-		_ = runtime.DefaultUnstructuredConverter.FromUnstructured(changed.Object, &pod) // the API server has validated the Pod
-		return &pod
-	})
-
-	for i := range list.Items {
-		u := &list.Items[i]
+	for _, u := range updates {
 		for _, c := range rollout.ListContainers(u) {
-			if c.Kind == workload.Kind && c.Name == workload.Name && rollout.MayChange(u, c, decode(), r.Clock.Now()) {
+			isOfPod := u.Namespace == pod.Namespace && c.Kind == workload.Kind && c.Name == workload.Name
+			if isOfPod && rollout.MayChange(u, c, pod, r.Clock.Now()) {
 				r.noteChange(u.UID, c)
 				r.workers.queue.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)}, podDelay)
 			}

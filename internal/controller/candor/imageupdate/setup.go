@@ -13,6 +13,7 @@ import (
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -32,7 +33,7 @@ import (
 
 // SetupWithManager registers the imageupdate controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	r.assemble()
+	r.assemble(mgr.GetCache())
 
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
@@ -44,7 +45,8 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	options.LogConstructor = lifecycle.LogConstructor(mgr, "imageupdate", "ImageUpdate")
 	err := errors.Join(
 		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
-		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexResult, resultKeys),
+		cache.AddInformerIndex(context.Background(), mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, indexResult, resultKeys),
+		cache.AddInformerIndex(context.Background(), mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, cache.IndexWorkload, workloadKeys),
 		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
 			Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(r.rankOf)).
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
@@ -68,7 +70,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 }
 
 // assemble builds the Reconciler's parts from its exported fields.
-func (r *Reconciler) assemble() {
+func (r *Reconciler) assemble(cached ctrlcache.Cache) {
 	sources := &r.Sources
 	newCache := func(size int) *lru.LRUExpireCache { return lru.NewLRUExpireCacheWithClock(size, r.Clock) }
 
@@ -77,8 +79,10 @@ func (r *Reconciler) assemble() {
 
 	r.workloads = workloadReader{sources}
 	r.releases = releases{client: r.Client}
-	r.witnesses = witnesses{client: r.Client}
-	r.pods = &podReader{Sources: sources, workers: &r.workers, changes: newCache(maxCachedOrigins), observations: newCache(maxCachedOrigins)}
+	r.witnesses = witnesses{cached: cached}
+	r.pods = &podReader{
+		Sources: sources, cached: cached, workers: &r.workers, changes: newCache(maxCachedOrigins), observations: newCache(maxCachedOrigins),
+	}
 	r.running = runningImages{Sources: sources, releases: r.releases, cache: newCache(maxCachedNamespaces)}
 	r.registries = registries{client: r.Registry, secrets: r.Secrets, workloads: r.workloads}
 	r.inspector = inspector{registries: r.registries, platforms: r.Platforms, clock: r.Clock, obstacles: newCache(maxCachedOrigins)}

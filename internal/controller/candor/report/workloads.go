@@ -113,10 +113,10 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 	if len(named) == 0 {
 		return
 	}
-	r.Cluster.CallPodHandler(ctx, workload, pod)
 
 	var typed corev1.Pod
 	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(pod.Object, &typed) // The API server has validated the pod.
+	r.Cluster.CallPodHandler(ctx, workload, &typed)
 	started := reader.StartedContainers([]corev1.Pod{typed})
 
 	for _, f := range named {
