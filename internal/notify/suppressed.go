@@ -137,9 +137,12 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 		}
 		return rulesOf(id)
 	}
+	evidence := cmp.Or(details.Finding.Spec.Evidence, &candorv1alpha1.Evidence{})
 	hasNewRule := func(id string) bool {
 		return slices.ContainsFunc(matching(id), func(rule *suppression.Rule) bool {
-			return rule.Added.After(since.rules) && !rule.Added.After(until.rules)
+			// A stored position can lack the rules that the evidence has no room for. The sink has heard of those with their IDs.
+			isKnown := rule != whole && !slices.Contains(evidence.SuppressedBy, rule.Reference()) && !rule.Added.After(since.entries)
+			return !isKnown && rule.Added.After(since.rules) && !rule.Added.After(until.rules)
 		})
 	}
 	hidden := &sinkformat.SuppressedEntries{WholeFinding: whole != nil, Suppressions: []sinkformat.Suppression{}}
@@ -159,7 +162,7 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 	return true
 }
 
-// namedRules returns those of the teams' rules that f's evidence names.
+// namedRules returns those of the teams' rules that f names.
 func namedRules(rules suppression.Rules, f *candorv1alpha1.Finding) []*suppression.Rule {
 	var named []*suppression.Rule
 	for _, reference := range suppressedBy(f) {
@@ -256,8 +259,5 @@ func isTeamReference(reference string) bool {
 }
 
 func suppressedBy(f *candorv1alpha1.Finding) []string {
-	if f.Spec.Evidence == nil {
-		return nil
-	}
-	return f.Spec.Evidence.SuppressedBy
+	return history.HidingOf(f).References
 }
