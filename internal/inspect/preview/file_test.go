@@ -61,6 +61,7 @@ func TestAnUnusableFileIsAnErrorWithItsCause(t *testing.T) {
 		{`{"SchemaVersion": 2, "Results": []}`, "Kubernetes resources"},
 		{"NAMESPACE   NAME\nshop   web\n", "Kubernetes resources"},
 		{"\x1f\x8b\x08\x01\x02", "compressed"},
+		{"{\x00}\x00", "save it as UTF-8"},
 		{asJSON(report) + "Error from server", "not valid JSON at byte"},
 		{asYAML(report) + asYAML(report), "starts at line 1"},
 		{`{"items": [], "metadata": {"continue": "next"}}`, "one page"},

@@ -57,7 +57,7 @@ func readResources(content io.Reader, fields sparse.Fields, visit func(*unstruct
 	case len(start) == 0 && errors.Is(err, io.EOF):
 		return errors.New("the file is empty")
 	case bytes.ContainsFunc(start, func(r rune) bool { return r < '\t' }):
-		return errors.New("the file is compressed, or does not contain text")
+		return errors.New("the file is compressed, or does not contain text; decompress it, or save it as UTF-8")
 	case bytes.HasPrefix(start, []byte("{")), bytes.HasPrefix(start, []byte("[")):
 		return s.readJSON(text)
 	default:
