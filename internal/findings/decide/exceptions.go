@@ -104,9 +104,13 @@ func (s *step) listApplied(next *candorv1alpha1.Finding, v verdict, matches []su
 		return applied
 	}
 
-	// During a gap, an ID without a complete entry keeps its rules.
+	// During a gap, an ID without a complete entry keeps those of its rules that have not ended.
 	for version, keys := range history.StillApplied(s.storedHistory()) {
-		if r := s.Rules.Find(version.Rule); r != nil && r.Source == nil {
+		r := s.Rules.Find(version.Rule)
+		if r == nil || !r.IsActive(s.Now) {
+			continue
+		}
+		if r.Source == nil {
 			version = suppression.VersionOf(r, nil)
 		}
 		for key := range keys.Difference(known).Delete(history.WholeFinding) {

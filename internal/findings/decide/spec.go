@@ -166,8 +166,8 @@ func (s *step) chooseArtifact(v verdict) candorv1alpha1.Artifact {
 	}
 }
 
-// recordedSuppressions returns what the Finding shows about its suppressed entries during a gap, or nil. The history does not name the rule
-// that hides an ID, so it proves nothing once a rule has ended, or if it may stem from a Suppression of the whole Finding.
+// recordedSuppressions returns what the Finding shows about its suppressed entries during a gap, or nil. If the history does not name
+// the rules of an ID, its suppression proves nothing once a rule has ended, or if it may stem from a Suppression of the whole Finding.
 func (s *step) recordedSuppressions(v verdict) suppression.Recorded {
 	if !v.isUnproven || len(v.entries.Entries) == 0 || s.spec.Evidence == nil || s.spec.Evidence.Suppressed == 0 {
 		return nil
@@ -179,11 +179,14 @@ func (s *step) recordedSuppressions(v verdict) suppression.Recorded {
 		}
 	}
 	mayBeWhollySuppressed := len(hidden) == len(items) && evidence.Suppressed < evidence.Total
-	if stillApply, _ := suppression.StillApply(s.Rules, s.current, s.Now); !stillApply || mayBeWhollySuppressed {
-		return nil
-	}
+	stillApply, _ := suppression.StillApply(s.Rules, s.current, s.Now)
+	rulesByKey := history.StillApplied(s.storedHistory()).RulesByKey()
 	return func(r *suppression.Rule, e findings.Entry) bool {
-		return hidden.Has(history.Key(e.ID)) && slices.Contains(evidence.SuppressedBy, r.Reference())
+		key := history.Key(e.ID)
+		if named := rulesByKey[key]; named != nil {
+			return slices.Contains(named, r.Reference())
+		}
+		return stillApply && !mayBeWhollySuppressed && hidden.Has(key) && slices.Contains(evidence.SuppressedBy, r.Reference())
 	}
 }
 

@@ -40,6 +40,17 @@ func (a Applied) Add(version suppression.Version, key string) {
 	a[version].Insert(key)
 }
 
+// RulesByKey returns the References of the rules that match each ID.
+func (a Applied) RulesByKey() map[string][]string {
+	rules := map[string][]string{}
+	for version, keys := range a {
+		for key := range keys {
+			rules[key] = append(rules[key], version.Rule)
+		}
+	}
+	return rules
+}
+
 func (a Applied) versions() []suppression.Version {
 	return slices.SortedFunc(maps.Keys(a), func(x, y suppression.Version) int {
 		return cmp.Or(cmp.Compare(x.Rule, y.Rule), cmp.Compare(x.ReasonDigest, y.ReasonDigest), x.Expiration.Compare(y.Expiration))
