@@ -900,6 +900,67 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              namespaceRecords:
+                description: namespaceRecords lets an export name the namespaces that
+                  were deleted. This field is internal to Candor.
+                properties:
+                  items:
+                    description: items has an item for each time that a namespace
+                      existed.
+                    items:
+                      description: NamespaceRecord spans the time from a namespace's
+                        first Finding to the namespace's deletion.
+                      properties:
+                        endTime:
+                          description: endTime is the first second after the span.
+                            This field is unset if the span has not ended.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        name:
+                          description: name is the name of the namespace.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        startTime:
+                          description: startTime is the first second of the span.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      required:
+                      - name
+                      - startTime
+                      type: object
+                    maxItems: 2000
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  omitted:
+                    description: omitted spans the lives of the namespaces for which
+                      items had no room. Short-lived namespaces are omitted first.
+                    properties:
+                      endTime:
+                        description: endTime is the first second after the span. This
+                          field is unset if the span has not ended.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      startTime:
+                        description: startTime is the first second of the span.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - startTime
+                    type: object
+                  startTime:
+                    description: startTime is the time since which Candor has kept
+                      the list.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                required:
+                - startTime
+                type: object
               namespaces:
                 description: namespaces is the number of selected namespaces.
                 format: int32
@@ -969,6 +1030,29 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              outages:
+                description: outages lists the times during which no manager ran,
+                  oldest first. This field is internal to Candor.
+                items:
+                  description: TimeSpan is a part of the past.
+                  properties:
+                    endTime:
+                      description: endTime is the first second after the span. This
+                        field is unset if the span has not ended.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startTime:
+                      description: startTime is the first second of the span.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                  required:
+                  - startTime
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               overdueFindings:
                 description: overdueFindings is the number of open Findings whose
                   status.dueTime has passed.

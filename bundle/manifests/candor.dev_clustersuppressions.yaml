@@ -338,6 +338,16 @@ spec:
                 format: int64
                 minimum: 0
                 type: integer
+              recentReasons:
+                description: |-
+                  recentReasons holds the latest values of a ClusterSuppression's spec.reason, oldest first, because Findings record only their
+                  digests. This field is internal to Candor.
+                items:
+                  maxLength: 1024
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

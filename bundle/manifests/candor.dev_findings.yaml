@@ -797,6 +797,64 @@ spec:
                       This field is internal to Candor.
                     maxLength: 64
                     type: string
+                  exceptions:
+                    description: exceptions lists the rules that have suppressed entries,
+                      as they were at that time. This field is internal to Candor.
+                    items:
+                      description: AppliedException is one version of a Suppression,
+                        ClusterSuppression or VEX statement, with the time for which
+                        it matched some entries.
+                      properties:
+                        endTime:
+                          description: endTime is the first second after the span.
+                            This field is unset if the span has not ended.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        expirationTime:
+                          description: expirationTime is the time when this version
+                            of the rule was going to expire.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        ids:
+                          description: ids is a space-separated list of the entries'
+                            IDs. This field is unset if the rule covered the whole
+                            Finding.
+                          maxLength: 196608
+                          type: string
+                        reason:
+                          description: reason is the rule's reason, as far as the
+                            readers of the Finding may see it.
+                          maxLength: 1024
+                          type: string
+                        reasonDigest:
+                          description: reasonDigest identifies the reason of a cluster-scoped
+                            rule for users who can read that rule.
+                          maxLength: 64
+                          type: string
+                        rule:
+                          description: |-
+                            rule is the name of a Suppression, or KIND/NAME for another kind. If this field is unset, the item stands for the items that
+                            exceeded the size limit.
+                          maxLength: 320
+                          type: string
+                        startTime:
+                          description: startTime is the first second of the span.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      required:
+                      - startTime
+                      type: object
+                    maxItems: 4096
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  exceptionsDigest:
+                    description: exceptionsDigest is a hash of the exceptions that
+                      still apply. This field is internal to Candor.
+                    maxLength: 64
+                    type: string
                   exploitedStartTime:
                     description: |-
                       exploitedStartTime is the earliest time from which the deadline of an entry in evidence.exploited is calculated. This field is
@@ -1039,6 +1097,30 @@ spec:
                       - severity
                       type: object
                     maxItems: 4096
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  policyGaps:
+                    description: policyGaps lists the times during which no policy
+                      selected the Finding, oldest first. This field is internal to
+                      Candor.
+                    items:
+                      description: TimeSpan is a part of the past.
+                      properties:
+                        endTime:
+                          description: endTime is the first second after the span.
+                            This field is unset if the span has not ended.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        startTime:
+                          description: startTime is the first second of the span.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      required:
+                      - startTime
+                      type: object
+                    maxItems: 8
                     type: array
                     x-kubernetes-list-type: atomic
                   reopenedAsNew:

@@ -683,6 +683,11 @@ spec:
                           description: repository is the URL of the chart repository.
                           maxLength: 2048
                           type: string
+                        resourcesCompared:
+                          description: resourcesCompared is true if Candor has looked
+                            for harms. A pull request is not ready to merge before
+                            that.
+                          type: boolean
                         step:
                           description: step is Patch, Minor, SkipsMinor or Major.
                             It describes the way from currentVersion to version.
@@ -1862,6 +1867,10 @@ spec:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
                         type: string
+                      resourcesCompared:
+                        description: resourcesCompared is true if Candor has looked
+                          for harms. A pull request is not ready to merge before that.
+                        type: boolean
                       step:
                         description: step is Patch, Minor, SkipsMinor or Major. It
                           describes the way from currentVersion to version.
@@ -3621,6 +3630,10 @@ spec:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
                         type: string
+                      resourcesCompared:
+                        description: resourcesCompared is true if Candor has looked
+                          for harms. A pull request is not ready to merge before that.
+                        type: boolean
                       step:
                         description: step is Patch, Minor, SkipsMinor or Major. It
                           describes the way from currentVersion to version.

@@ -1011,6 +1011,29 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              outages:
+                description: outages lists the times during which no manager ran,
+                  oldest first. This field is internal to Candor.
+                items:
+                  description: TimeSpan is a part of the past.
+                  properties:
+                    endTime:
+                      description: endTime is the first second after the span. This
+                        field is unset if the span has not ended.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startTime:
+                      description: startTime is the first second of the span.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                  required:
+                  - startTime
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               overdueFindings:
                 description: overdueFindings is the number of open Findings whose
                   status.dueTime has passed.

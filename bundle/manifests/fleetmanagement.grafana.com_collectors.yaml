@@ -190,7 +190,7 @@ spec:
                 type: string
               conditions:
                 description: conditions contains the Ready and Synced conditions,
-                  plus AttributesInvalid if some attributes cannot be set.
+                  and may also contain AttributesInvalid and Drifted.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

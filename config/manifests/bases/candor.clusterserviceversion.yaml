@@ -482,8 +482,8 @@ spec:
           Alloy, OpenTelemetryCollector or Unspecified.'
         displayName: Type
         path: collectorType
-      - description: conditions contains the Ready and Synced conditions, plus AttributesInvalid
-          if some attributes cannot be set.
+      - description: conditions contains the Ready and Synced conditions, and may
+          also contain AttributesInvalid and Drifted.
         displayName: Conditions
         path: conditions
         x-descriptors:
