@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package listwatch
+package app
 
 import (
 	"testing"
@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 func TestAReadThatBypassesTheCacheTranslatesDeprecatedNames(t *testing.T) {
@@ -21,7 +22,7 @@ func TestAReadThatBypassesTheCacheTranslatesDeprecatedNames(t *testing.T) {
 	stored := &candorv1alpha1.ClusterSignalPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: "platform"}, Spec: candorv1alpha1.ClusterSignalPolicySpec{UnknownSeverity: "High"},
 	}
-	reader := TranslatingReader{fake.NewClientBuilder().WithScheme(scheme).WithObjects(stored).Build()}
+	reader := listwatch.TranslatingReader{Reader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(stored).Build()}
 	isTranslated := HaveField("Spec.UnknownSeverity", BeEquivalentTo("HIGH"))
 
 	var one candorv1alpha1.ClusterSignalPolicy
