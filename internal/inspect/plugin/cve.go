@@ -46,7 +46,8 @@ that a workload runs, the command also searches the workload's Finding.
   image, a workload, a container or a namespace. A part of an ID needs at least
   four characters.
 - Several arguments, or terms with commas between them, are alternatives. So are
-  a whole ID and the words next to it: "CVE-2024-3094 xz" finds either.
+  a whole ID and the words next to it: "CVE-2024-3094 xz" finds either. In a
+  sentence, only the IDs count.
 - You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
   deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
 - The search does not find titles such as Log4Shell, or a CVE that is reported
@@ -79,9 +80,9 @@ may be missing from the result. The causes are:
 - A Finding is stale, or lists only some of its entries.
 - You do not have permission to list a kind of resource.
 
-Errors have the exit code 1. They include a malformed CVE ID that matches
-nothing, and a failure to list pods or workloads for another cause than a
-missing permission.`,
+Errors have the exit code 1. They include a range of versions, a malformed CVE
+ID that matches nothing, and a failure to list pods or workloads for another
+cause than a missing permission.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor cve 'log4j 2.14' -A\n" +
 			"  kubectl candor cve --installed xz@5.6.0 -A\n" +
 			"  kubectl candor search log4j-core -A --context=production --context=staging",
@@ -128,6 +129,9 @@ func (o *options) searchVulnerabilities(cmd *cobra.Command, text string, context
 		result = mergeSearches(parts)
 		if id := triage.FindMistypedCVE(text, result.listIDs()); id != "" {
 			return fmt.Errorf("%s is not a CVE ID; check that it has a year and at least four more digits, as in CVE-2024-3094", id)
+		}
+		if err := triage.CheckVersions(text, result.listIDs()); err != nil {
+			return err
 		}
 		if result.searched == 0 && len(g.listSearchGaps()) == 0 {
 			g.add([]string{"There is no report or Finding to search."})
@@ -279,10 +283,17 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
-		if !q.HasOnlyIDs() {
+		if len(q.IDs()) > 0 && len(r.fixed) == 0 {
+			printLine(cmd.ErrOrStderr(), "The scanner's database can lag by days. To search for the affected package, use --installed NAME.")
+		} else if !q.HasOnlyIDs() {
 			printLine(cmd.ErrOrStderr(), "To search all installed packages, add --installed.")
 		}
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
+	}
+	for _, id := range q.IDs() {
+		if !slices.ContainsFunc(r.items, triage.NewIDQuery(id).MatchesOccurrence) {
+			printLine(cmd.ErrOrStderr(), "No match has the ID %s.", id)
+		}
 	}
 	printRemedies(w, r, total.Containers, g.scopeFlags(cmd), o.clock.Now())
 	if err := printOccurrences(w, r.items, o.clock.Now()); err != nil {

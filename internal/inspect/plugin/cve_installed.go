@@ -38,7 +38,9 @@ var sbomReports = func() *load.Kind {
 const (
 	remedySBOMsOff = "There is no SbomReport. Check that Trivy Operator has the Helm value operator.sbomGenerationEnabled=true. " +
 		"If you change it, delete the VulnerabilityReports to start new scans."
-	remedyNoSBOM = "Trivy Operator writes no SbomReport for an image that lacks a package database or has too many packages. " +
+	remedyNoSBOM = "No SbomReport lists the packages of the digest that runs. " +
+		"If one has an earlier digest, delete the workload's VulnerabilityReports to start a new scan. " +
+		"Trivy Operator writes no SbomReport for an image that lacks a package database or has too many packages. " +
 		"List them with: trivy image --format=cyclonedx IMAGE"
 	remedyNoComponents = "RHACS lists no packages for the running image. Check the image's scan in Central."
 )
@@ -183,6 +185,7 @@ func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Scanners do not list software that was built from source or bundled."))
+		printLine(cmd.ErrOrStderr(), "Only names of packages match. For a title such as Log4Shell, specify the package that its advisory names.")
 		if len(strings.Fields(text)) > 1 {
 			printLine(cmd.ErrOrStderr(), "Every word must match. To search for alternatives, separate them with commas.")
 		}

@@ -79,7 +79,29 @@ func TestInstalledFindsAPackageWithoutAVulnerability(t *testing.T) {
 		HavePrefix("xz@5.6.1 was not found"), ContainSubstring("1 of 1 container"), Not(MatchRegexp("Warning|error"))))
 
 	g.Expect(s.runSearch(t, "xz@5.6.0")).To(ContainSubstring("--installed"))
-	g.Expect(s.runSearch(t, xz)).NotTo(ContainSubstring("--installed"))
+	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("can lag"), ContainSubstring("--installed NAME")))
+	g.Expect(s.runInstalled(t, "Backdoor")).To(ContainSubstring("Only names of packages match"))
+}
+
+func TestASearchNamesTheIDsThatNoMatchHas(t *testing.T) {
+	g, s := NewWithT(t), &storedResources{}
+	db := builder.StatefulSet("team-a", "db")
+	s.put(t, workloadKind("StatefulSet"), db)
+	s.addRunningPod(t, "db-0", db, "StatefulSet", "1", "1")
+	entry := map[string]any{"vulnerabilityID": xz, "severity": "HIGH", "resource": "liblzma5", "installedVersion": "5.6.0"}
+	s.items = append(s.items, *builder.VulnerabilityReport("team-a", "StatefulSet", "db", "nginx", []any{entry}, builder.Tag("1"), builder.UpdatedAt(noon)))
+
+	g.Expect(s.runSearch(t, "CVE-2020-0001 lzma")).To(And(ContainSubstring("liblzma5"), ContainSubstring("No match has the ID CVE-2020-0001.")))
+	g.Expect(s.runSearch(t, xz+" lzma")).NotTo(ContainSubstring("No match has"))
+}
+
+func TestBothSearchesRejectARangeOfVersions(t *testing.T) {
+	g, s := NewWithT(t), &storedResources{}
+	s.addScannedStatefulSet(t, "db", "1", "1")
+	for _, flag := range []string{"--installed=false", "--installed"} {
+		output, messages := s.run(t, "cve", flag, "xz <5.6.2", "-n=team-a", "--exit-code")
+		g.Expect(output+messages).To(And(ContainSubstring("specify each version"), Not(ContainSubstring("not found"))), flag)
+	}
 }
 
 func TestInstalledSearchesTheImagesThatRunDuringAndAfterARollout(t *testing.T) {
@@ -106,6 +128,7 @@ func TestInstalledIgnoresAListOfAnotherImage(t *testing.T) {
 	s.addScannedStatefulSet(t, "pushed-again", "stable", "earlier")
 	s.addSBOM("StatefulSet", "pushed-again", "stable", "5.6.0")
 
+	g.Expect(strings.Join(strings.Fields(s.runInstalled(t, "xz")), " ")).To(ContainSubstring("If one has an earlier digest"))
 	result := s.searchInstalled(t, "xz")
 	g.Expect(result.Items).To(BeEmpty())
 	g.Expect(result.Complete).To(BeFalse())

@@ -29,10 +29,6 @@ type packageWord struct {
 
 var (
 	versionWord = regexp.MustCompile(`^(\d+:)?v?\d+(\.\d|$)`)
-	// versionRange matches the notations of advisories and package managers, which would match nothing and so read as an all-clear.
-	versionRange = regexp.MustCompile(`[<>=^*≤≥]|(^|@)~|\d\.[xX]$`)
-	// packageURLParts matches the parts of a package URL that can have those characters without being a range.
-	packageURLParts = regexp.MustCompile(`^pkg:[^@]*|\?.*`)
 	// pinnedPackage matches NAME@VERSION, but not an image with a digest.
 	pinnedPackage = regexp.MustCompile(`.@v?\d`)
 	// coordinates matches Maven's GROUP:ARTIFACT:VERSION, with or without the group.
@@ -41,10 +37,8 @@ var (
 
 // ParsePackageQuery is like ParseQuery, but rejects a text that no list of packages can match.
 func ParsePackageQuery(text string) (PackageQuery, error) {
-	for field := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
-		if versionRange.MatchString(packageURLParts.ReplaceAllString(field, "")) {
-			return PackageQuery{}, fmt.Errorf("%q is not a package or a version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", field)
-		}
+	if err := CheckVersions(text, nil); err != nil {
+		return PackageQuery{}, err
 	}
 
 	var q PackageQuery
@@ -110,7 +104,7 @@ func (q PackageQuery) mayMatch(p *listedPackage) bool {
 func (q PackageQuery) matches(p *listedPackage, id findings.Identity, image string) bool {
 	isUnmatched := func(w packageWord) bool {
 		if w.isVersion { // a package without a version can have any
-			return p.version != "" && !containsFold(p.version, w.spellings[0]) && !p.hasVersion(w.spellings[0])
+			return p.version != "" && !containsVersion(p.version, w.spellings[0]) && !p.hasVersion(w.spellings[0])
 		}
 		alone := Query{terms: []term{{words: []word{w.word}}}}
 		return !w.names(p) && !containsFold(p.version, w.spellings[0]) && !alone.In(id, candorv1alpha1.Artifact{}).InText(image).IsMatched()

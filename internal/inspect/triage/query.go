@@ -24,6 +24,8 @@ type term struct {
 	// ids holds normalized IDs.
 	ids   []string
 	words []word
+	// isSentence is true if the words are prose around the ids, and not the items of a list.
+	isSentence bool
 }
 
 // word is a part of an ID, a package, a version, an image, a workload or a namespace.
@@ -67,7 +69,8 @@ func ParseQuery(text string) Query {
 }
 
 // WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it. The cve command
-// and the search page use it, so "CVE-2024-3094 xz" finds either there, but requires both in the filter of a list.
+// and the search page use it, so "CVE-2024-3094 xz" finds either there, but requires both in the filter of a list. The words of a
+// sentence would match by chance, so only its IDs are searched.
 func (q Query) WithIDsAsAlternatives() Query {
 	var terms []term
 	for _, t := range q.terms {
@@ -76,6 +79,9 @@ func (q Query) WithIDsAsAlternatives() Query {
 			continue
 		}
 		terms = append(terms, term{ids: t.ids})
+		if t.isSentence {
+			continue
+		}
 		for _, w := range t.words {
 			terms = append(terms, ParseQuery(w.spellings[0]).terms...)
 		}
@@ -135,7 +141,9 @@ func parseTerm(text string) term {
 
 	// In "CVE-A or CVE-B", the word "or" would match every name that contains it, such as log4j-core.
 	if len(t.ids) > 0 {
-		t.words = slices.DeleteFunc(t.words, func(w word) bool { return filler.MatchString(w.spellings[0]) })
+		isFiller := func(w word) bool { return filler.MatchString(w.spellings[0]) }
+		t.isSentence = slices.ContainsFunc(t.words, isFiller)
+		t.words = slices.DeleteFunc(t.words, func(w word) bool { return isFiller(w) || conjunction.MatchString(w.spellings[0]) })
 	}
 	return t
 }
@@ -344,7 +352,7 @@ func (t *term) hasID(id string) bool {
 func (w *word) matches(e *findings.Entry) bool {
 	typed := w.spellings[0]
 	switch {
-	case containsFold(e.Package, typed), containsFold(e.Installed, typed):
+	case containsFold(e.Package, typed), containsVersion(e.Installed, typed):
 		return true
 	case len(typed) >= minIDLength && containsFold(e.ID, typed):
 		return true

@@ -72,3 +72,35 @@ func TestWordsNarrowASearchOnlyIfItKeepsEveryID(t *testing.T) {
 		NewWithT(t).Expect(ParseQuery(text).Narrow(found)).To(HaveLen(want), text)
 	}
 }
+
+func TestARangeOfVersionsIsRejectedUnlessASearchedIDWasFound(t *testing.T) {
+	for text, isRejected := range map[string]bool{
+		"xz <5.6.2": true, "xz<5.6.2": true, "xz 5.x": true, "xz (5.x)": true, "xz==5.6.0": true, "CVE-2020-0001,xz<5.6.2": true,
+		xz + " affects xz <5.6.2, not 5.4.x": false, "xz 5.6": false, "**CVE-2020-0001**": false, "xz@5.6.0-1~deb12u1": false,
+		"<https://example.com/CVE-2020-0001|CVE-2020-0001>": false,
+	} {
+		NewWithT(t).Expect(CheckVersions(text, []string{xz}) != nil).To(Equal(isRejected), text)
+	}
+}
+
+func TestTheWordsOfASentenceAroundAnIDAreNoAlternatives(t *testing.T) {
+	for text, want := range map[string]bool{
+		"CVE-2020-0001 is a bug in the app": false, "CVE-2020-0001 app": true, "CVE-2020-0001 or app": true, xz + " is a bug in the shop": true,
+	} {
+		o := Occurrence{Workload: "Deployment/web", Container: "app", ID: xz}
+		NewWithT(t).Expect(ParseQuery(text).WithIDsAsAlternatives().MatchesOccurrence(o)).To(Equal(want), text)
+	}
+}
+
+func TestARevertedPackageHasTheVersionThatItReallyIs(t *testing.T) {
+	entry := findings.Entry{ID: xz, Package: "xz", Installed: "5.6.1+really5.4.5-1"}
+	for text, want := range map[string]bool{
+		"xz@5.6.1": false, "xz 5.6.1": false, "xz@5.6": false, "xz@5.4.5": true, "xz 5.4": true,
+		"xz@" + entry.Installed: true, "xz " + entry.Installed: true,
+	} {
+		g := NewWithT(t)
+		g.Expect(ParseQuery(text).Matches(&entry)).To(Equal(want), text)
+		isInstalled := len(findInstalled(t, text, NewPackageList("sha256:1", []findings.Entry{entry}, true))) > 0
+		g.Expect(isInstalled).To(Equal(want), text)
+	}
+}

@@ -5,6 +5,7 @@ package triage
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,13 +30,18 @@ var (
 	wellFormedCVE = regexp.MustCompile(`^CVE-(\d{4}(-(\d{4,})?)?)?$`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
+	// versionRange matches the notations of advisories and package managers, which would match nothing and so read as an all-clear.
+	versionRange = regexp.MustCompile(`[<>=^*≤≥]|(^|@)~|\d\.[xX]\W*$`)
+	// packageURLParts matches the parts of a package URL that can have those characters without being a range.
+	packageURLParts = regexp.MustCompile(`^pkg:[^@]*|\?.*`)
 	// possibleID matches the lowercase parts of a URL or a list that can be IDs. Some IDs have a colon, but no CVE ID does.
 	possibleID = regexp.MustCompile(`cve-[\pL\pN-]+|[\pL\pN:-]+`)
 	// embeddedID matches a CVE ID or a GHSA ID in any text, and continuesID matches the text after it if the ID does not end there.
 	embeddedID  = regexp.MustCompile(`(?i)cve-\d{4}-\d{4,}|ghsa(-[a-z\d]{4}){3}`)
 	continuesID = regexp.MustCompile(`(?i)^(-?\d|[a-z])`)
-	// filler matches the lowercase words and the punctuation that connect IDs in a sentence.
-	filler = regexp.MustCompile(`^(a|an|and|and/or|are|as|by|for|from|has|in|is|it|of|on|or|the|to|via|vs|was|with|[^\pL\pN]+)$`)
+	// conjunction matches the lowercase words and the punctuation that connect the items of a list, and filler those of a sentence.
+	conjunction = regexp.MustCompile(`^(and|and/or|or|vs|[^\pL\pN]+)$`)
+	filler      = regexp.MustCompile(`^(a|an|are|as|by|for|from|has|in|is|it|of|on|the|to|via|was|with)$`)
 	// packageFile matches the name and the version in a file name such as lib/log4j-core-2.14.1.jar.
 	packageFile = regexp.MustCompile(`^(?:[^:@]*/)?([^/:@]+)-(\d+(?:\.\d+)+|\d{4,})[^/:@]*$`)
 
@@ -78,6 +84,21 @@ func FindMistypedCVE(text string, foundIDs []string) string {
 		}
 	}
 	return ""
+}
+
+// CheckVersions returns an error if the text of a search has a range or a pattern of versions, which no search understands. If the search
+// has found an ID that the text names, the rest may be pasted from its advisory, and is accepted.
+func CheckVersions(text string, foundIDs []string) error {
+	if slices.ContainsFunc(ParseQuery(text).terms, func(t term) bool { return len(t.ids) > 0 && slices.ContainsFunc(foundIDs, t.hasID) }) {
+		return nil
+	}
+	for field := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
+		// The markup around an ID has the same characters as a range.
+		if versionRange.MatchString(packageURLParts.ReplaceAllString(field, "")) && len(ParseQuery(field).IDs()) == 0 {
+			return fmt.Errorf("%q is not a package or a version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", field)
+		}
+	}
+	return nil
 }
 
 // findEmbeddedIDs returns the normalized CVE IDs and GHSA IDs in a text, even if no space separates them from their neighbors.
@@ -143,6 +164,21 @@ func startsWithVersion(version, start string) bool {
 	if start == "" {
 		return true
 	}
-	rest, isStart := strings.CutPrefix(versionPrefix.ReplaceAllString(strings.ToLower(version), ""), versionPrefix.ReplaceAllString(start, ""))
+	version = actualVersion(strings.ToLower(version), start)
+	rest, isStart := strings.CutPrefix(versionPrefix.ReplaceAllString(version, ""), versionPrefix.ReplaceAllString(start, ""))
 	return isStart && strings.TrimLeft(rest, "0123456789") == rest
+}
+
+// containsVersion reports whether typed is a part of a version.
+func containsVersion(version, typed string) bool {
+	return containsFold(version, typed) && containsFold(actualVersion(version, typed), typed) // the first test is cheaper
+}
+
+// actualVersion returns 5.4.5-1 for 5.6.1+really5.4.5-1, which is how Debian reverts a package, unless typed has that form too.
+func actualVersion(version, typed string) string {
+	const marker = "really"
+	if _, actual, isReverted := strings.Cut(version, marker); isReverted && !strings.Contains(typed, marker) {
+		return strings.TrimLeft(actual, ".+-~")
+	}
+	return version
 }

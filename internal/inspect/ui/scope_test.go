@@ -111,13 +111,20 @@ func TestAMalformedIDIsNoAllClear(t *testing.T) {
 	v.Expect(serve(v.pages, "vulnerability?id="+log4Shell+"+(Log4Shell)", today)).To(HavePrefix("400"))
 }
 
+func TestARangeOfVersionsIsNoAllClear(t *testing.T) {
+	v := visit(newScannedSite(t))
+	page := v.open("search?q=" + url.QueryEscape("log4j <2.15"))
+	v.Expect(page.text()).To(And(ContainSubstring("specify each version"), ContainSubstring("cannot be ruled out")))
+	v.Expect(page.find(".complete")).To(BeEmpty())
+}
+
 func TestASearchForAPackagePointsToTheInstalledOnes(t *testing.T) {
 	v := visit(newScannedSite(t))
 	for query, want := range map[string][]string{
 		"q=liblzma@5.6.0":              {"kubectl candor cve --installed liblzma@5.6.0 -A --context=production"},
 		"q=left+$(pad)&namespace=shop": {"kubectl candor cve --installed 'left $(pad)' -n shop --context=production"},
 		"q=CVE-2021-99999+left":        {"kubectl candor cve --installed NAME -A --context=production"},
-		"q=CVE-2021-99999":             nil,
+		"q=CVE-2021-99999":             {"kubectl candor cve --installed NAME -A --context=production"},
 	} {
 		v.Expect(v.open("search?"+query).texts("pre")).To(Equal(want), query)
 	}

@@ -28,7 +28,7 @@ type searchPage struct {
 	Wider *shareRow
 
 	Hint string
-	// InstalledCommand searches the packages that have no vulnerability. It is empty if the text has only IDs.
+	// InstalledCommand searches the packages that have no vulnerability.
 	InstalledCommand string
 }
 
@@ -72,7 +72,7 @@ func buildSearch(_ context.Context, v *view) (any, error) {
 	return p, nil
 }
 
-// checkSpelling reports a malformed CVE ID, which would otherwise read as an all-clear.
+// checkSpelling reports a malformed CVE ID or a range of versions, which would otherwise read as an all-clear.
 func (v *view) checkSpelling(found []triage.Occurrence) {
 	ids := make([]string, len(found))
 	for i := range found {
@@ -81,6 +81,9 @@ func (v *view) checkSpelling(found []triage.Occurrence) {
 
 	if id := triage.FindMistypedCVE(v.Search, ids); id != "" {
 		v.Failures = append(v.Failures, id+" is not a CVE ID. Check that it has a year and at least four more digits, as in CVE-2024-3094.")
+	}
+	if err := triage.CheckVersions(v.Search, ids); err != nil {
+		v.Failures = append(v.Failures, err.Error()+".")
 	}
 }
 
@@ -100,10 +103,6 @@ func (v *view) countEachID(found []triage.Occurrence) []shareRow {
 }
 
 func (v *view) formatInstalledCommand() string {
-	if v.filter.HasOnlyIDs() {
-		return ""
-	}
-
 	name := quoteIfNeeded(v.Search)
 	if isPackage := len(v.filter.IDs()) == 0 && !strings.HasPrefix(v.Search, "-"); !isPackage {
 		name = "NAME"
