@@ -41,7 +41,7 @@ func (v *view) listExceptions(size int) exceptionsPage {
 			exceptions = x.Rules.ListExceptions(v.namespacesIn(x), v.listOpenFindings(x), x.Time)
 		}
 		for _, e := range exceptions {
-			if v.Owner != "" && e.Findings == 0 { // an exception has no owner of its own
+			if (v.Owner != "" || x.Selector != "") && e.Findings == 0 { // it can hide entries of the Findings that were left out
 				continue
 			}
 			if !v.matches(append([]string{e.Kind, e.Namespace, e.Name, e.Reason}, e.Covers...)...) {

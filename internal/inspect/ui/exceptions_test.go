@@ -36,3 +36,19 @@ func TestTheLastDayOfASuppressionWithoutADate(t *testing.T) {
 		NewWithT(t).Expect(report.String(), err).To(ContainSubstring(`"Last day">` + want))
 	}
 }
+
+func TestAReportForSomeFindingsOmitsTheRulesOfOthers(t *testing.T) {
+	for _, selector := range []string{"", candorv1alpha1.LabelOwner + "=web", "tier=front"} {
+		g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}}
+		w.suppress("ours", 1, ruleFor(1, "Unreachable"))
+		w.reconcile(1)
+		w.rules.Suppressions = append(w.rules.Suppressions, *builder.Suppression("data", "rule-of-another-team", ""))
+		s := load.Snapshot{Time: march(9).Time, Selector: selector, Findings: []candorv1alpha1.Finding{*w.finding}, Rules: triage.NewRuleSet(w.rules)}
+
+		var report strings.Builder
+		g.Expect(exportOf(t, s, 2, 5).WriteHTML(&report)).To(Succeed())
+		_, today, _ := strings.Cut(report.String(), "Suppressions on ")
+		g.Expect(today).To(ContainSubstring("<b>ours</b>"))
+		g.Expect(strings.Contains(today, "rule-of-another-team")).To(Equal(selector == ""), selector)
+	}
+}
