@@ -139,6 +139,9 @@ func (e *Export) describeDeletedNamespaces(x *index) []string {
 			oldest = records
 		}
 		for _, r := range records.Items {
+			if _, exists := x.Policies.Labels[r.Name]; !exists && r.EndTime.IsZero() && x.hasListed(load.Namespaces) {
+				r.EndTime.Time = x.Time // The manager has yet to record the deletion.
+			}
 			isRead := !x.IsLimited || slices.Contains(x.Namespaces, r.Name)
 			switch {
 			case r.EndTime.IsZero(), !isRead, !e.view.includesNamespace(r.Name), !e.overlaps(r.TimeSpan):
@@ -163,9 +166,8 @@ func (e *Export) describeDeletedNamespaces(x *index) []string {
 		return texts
 	}
 
-	hasOnlySignalPolicies := len(x.Policies.Cluster) == 0 && len(x.Policies.Namespaced) > 0 && !x.Lacks.Has(load.ClusterPolicies)
 	switch {
-	case hasOnlySignalPolicies:
+	case len(x.Policies.Cluster) == 0 && x.hasListed(load.ClusterPolicies):
 		texts = append(texts, "It is unknown whether namespaces were deleted, because only a ClusterSignalPolicy records that.")
 	case oldest.StartTime.Sub(e.Start) > history.MinGap:
 		texts = append(texts, fmt.Sprintf("Before %s, deleted namespaces and times without a manager may not have been recorded.", formatTime(oldest.StartTime.Time)))
@@ -174,4 +176,9 @@ func (e *Export) describeDeletedNamespaces(x *index) []string {
 		texts = append(texts, fmt.Sprintf("Further namespaces that existed %s may have been deleted. Candor names the long-lived ones first.", formatSpan(oldest.Omitted)))
 	}
 	return texts
+}
+
+// hasListed reports whether a resource of a cluster-scoped kind that x lacks is known not to exist.
+func (x *index) hasListed(k *load.Kind) bool {
+	return x.Listings[k].Grant.IsEverywhere && !x.Lacks.Has(k)
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/labels"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -162,6 +163,26 @@ func TestAnExportNamesOutagesAndDeletedNamespaces(t *testing.T) {
 	g.Expect(status.Outages).To(HaveLen(8))
 	g.Expect(missing(4, 31)).To(ContainSubstring("not running from Mar 30"))
 	g.Expect(missing(4, 29)).NotTo(ContainSubstring("not running"))
+}
+
+func TestAnExportNamesADeletionThatTheManagerHasNotRecorded(t *testing.T) {
+	g, span := NewWithT(t), candorv1alpha1.TimeSpan{StartTime: march(1)}
+	s := load.Snapshot{Time: march(20).Time, Findings: []candorv1alpha1.Finding{newRecordedFinding("shop", "trivy", group("CVE-1", 1, nil))}}
+	s.Policies.Labels = map[string]labels.Set{"shop": nil}
+	s.Policies.Cluster = make([]candorv1alpha1.ClusterSignalPolicy, 1)
+	s.Policies.Cluster[0].Status.NamespaceRecords = candorv1alpha1.NamespaceRecords{
+		StartTime: march(1), Items: []candorv1alpha1.NamespaceRecord{{Name: "shop", TimeSpan: span}, {Name: "bank", TimeSpan: span}},
+	}
+	g.Expect(exportOf(t, s, 2, 9).Missing).To(BeEmpty(), "the user cannot list namespaces")
+
+	everywhere := load.Listing{State: load.Listed, Grant: load.Grant{IsEverywhere: true}}
+	s.Listings = map[*load.Kind]load.Listing{load.Namespaces: everywhere, load.ClusterPolicies: everywhere}
+	g.Expect(exportOf(t, s, 2, 9).Missing).To(ConsistOf("The records of 1 deleted namespace are missing: bank."))
+
+	s.Policies.Cluster[0].Status.NamespaceRecords = candorv1alpha1.NamespaceRecords{StartTime: march(15)}
+	g.Expect(exportOf(t, s, 2, 9).Missing).To(ConsistOf(HavePrefix("Before Mar 15")), "the policy was replaced")
+	s.Policies.Cluster = nil
+	g.Expect(exportOf(t, s, 2, 9).Missing).To(ConsistOf(HavePrefix("It is unknown whether namespaces were deleted")))
 }
 
 func TestAStoppedManagerIsNoGapInAPeriodThatItOutlasted(t *testing.T) {
