@@ -50,7 +50,7 @@ type obstacleKey struct {
 }
 
 func newObstacleKey(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) obstacleKey {
-	return obstacleKey{u.UID, searchInputs(u, settings)}
+	return obstacleKey{u.UID, searchInputs(imageupdate.KindOf(u), u, settings)}
 }
 
 // inspect checks that the registries have pulls to spare for the containers' images, and reads the platforms and the build dates of

@@ -139,8 +139,12 @@ func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 }
 
 // searchInputs changes with the settings for the search, and with the exploited vulnerabilities that have a fix.
-func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
-	return hashSettings(u, settings) + u.Spec.Urgency.ExploitsHash
+func searchInputs(kind candorv1alpha1.SearchKind, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
+	inputs := hashSettings(u, settings) + u.Spec.Urgency.ExploitsHash
+	if kind == candorv1alpha1.SearchChart { // a stored search without this mark has not compared the resources, and must be repeated
+		return inputs + "-compared"
+	}
+	return inputs
 }
 
 // isSearchRequested reports whether the settings or the retry annotation have changed since the most recent search.
@@ -171,12 +175,15 @@ func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 // isSearchDue reports whether the most recent search for candidates has expired, or had other inputs.
 func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
 	last := u.Status.RegistryCheck
-	return last == nil || isSearchRequested(u, settings) || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
+	if last == nil || isSearchRequested(u, settings) {
+		return true
+	}
+	return last.InputsHash != searchInputs(last.Kind, u, settings) || !now.Before(last.NextTime.Time)
 }
 
 func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *candorv1alpha1.RegistryCheck {
 	return &candorv1alpha1.RegistryCheck{
-		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(p.u, p.settings),
+		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(kind, p.u, p.settings),
 		NetworkHash: p.settings.NetworkHash,
 	}
 }
