@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -227,6 +228,14 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(f.Status.DeprecatedFindingStatus).To(BeZero())
 	if before.Spec.History == nil { // commits before 43a85af1 stored no history
 		return
+	}
+	rules := before.Spec.Evidence.SuppressedBy
+	if meta.IsStatusConditionTrue(before.Status.Conditions, candorv1alpha1.ConditionSuppressed) {
+		rules = []string{"by-fingerprint"}
+	}
+	if len(rules) > 0 { // the record is new in 0.14.0
+		Expect(f.Spec.History.Exceptions).To(ConsistOf(And(HaveField("Rule", rules[0]), HaveField("Reason", HavePrefix("accepted")))))
+		before.Spec.History.Exceptions, before.Spec.History.ExceptionsDigest = f.Spec.History.Exceptions, f.Spec.History.ExceptionsDigest
 	}
 	if f.Spec.Source.Name == "unrated" && !before.Spec.History.Open[0].Unrated {
 		expectMarkedAsUnrated(before.Spec.History, f.Spec.History)
