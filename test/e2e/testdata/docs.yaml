@@ -139,10 +139,15 @@ pages:
 
 - files: docs/concepts/findings.md
   before:
-    kubectl wait: scan without-vulnerabilities
+    kubectl wait: | # The cluster cannot pull the image, and a Pod that is not ready proves no fix.
+      kubectl scale deployment web -n team-a --replicas=0
+      kubectl wait pods -n team-a -l app=web --for=delete
+      scan without-vulnerabilities
   replace:
     --timeout=1h: --timeout=1m
-  after: scan checkout
+  after: |
+    kubectl scale deployment web -n team-a --replicas=1
+    scan checkout
 
 - files: docs/guides/findings/trivy.md
   after: kubectl delete cronjob mesh-proxy -n default
