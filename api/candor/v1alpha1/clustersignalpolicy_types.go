@@ -122,6 +122,12 @@ type ClusterSignalPolicyStatus struct {
 	// namespaceRecords lets an export name the namespaces that were deleted. This field is internal to Candor.
 	// +optional
 	NamespaceRecords NamespaceRecords `json:"namespaceRecords,omitzero"`
+
+	// reasonRecords lets an export show the reasons of ClusterSuppressions that were deleted. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4096
+	ReasonRecords []ReasonRecord `json:"reasonRecords,omitempty"`
 }
 
 // ClusterSignalPolicy acts as an additional SignalPolicy in all namespaces, or in those that match a selector. It can also select problems

@@ -46,6 +46,20 @@ type AppliedException struct {
 	ExpirationTime metav1.Time `json:"expirationTime,omitzero"`
 }
 
+// ReasonRecord is a reason that a ClusterSuppression has or had.
+type ReasonRecord struct {
+	// digest is the reasonDigest in the history of a Finding.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Digest string `json:"digest,omitempty"`
+
+	// reason is the rule's reason.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Reason string `json:"reason,omitempty"`
+}
+
 // NamespaceRecords lists the namespaces that have or had Findings, because a deleted namespace leaves no record of its own.
 type NamespaceRecords struct {
 	// startTime is the time since which Candor has kept the list.

@@ -20,6 +20,9 @@ const MaxSharedReasonBytes = 256
 // maxRecentReasons is the limit of status.recentReasons.
 const maxRecentReasons = 16
 
+// maxReasonRecordBytes is the room for status.reasonRecords, and reasonRecordOverhead what an item takes besides its reason.
+const maxReasonRecordBytes, reasonRecordOverhead = 128 << 10, 40
+
 // Version is what a Finding records about a rule. An edit that changes none of it needs no record.
 type Version struct {
 	Rule, Reason, ReasonDigest string
@@ -54,8 +57,13 @@ func DigestReason(reference, reason string) string {
 }
 
 // ReasonsByDigest returns the reasons that the cluster-scoped rules have, or are known to have had.
-func (rules Rules) ReasonsByDigest() map[string]string {
+func (rules Rules) ReasonsByDigest(policies []candorv1alpha1.ClusterSignalPolicy) map[string]string {
 	reasons := map[string]string{}
+	for i := range policies {
+		for _, r := range policies[i].Status.ReasonRecords {
+			reasons[r.Digest] = r.Reason
+		}
+	}
 	for r := range rules.All() {
 		add := func(reason string) { reasons[DigestReason(r.Reference(), reason)] = reason }
 
@@ -79,6 +87,29 @@ func NextRecentReasons(recent []string, reason string) []string {
 	recent = slices.DeleteFunc(slices.Clone(recent), func(earlier string) bool { return earlier == reason })
 	recent = append(recent, reason)
 	return recent[max(len(recent)-maxRecentReasons, 0):]
+}
+
+// NextReasonRecords returns the next value of a ClusterSignalPolicy's status.reasonRecords. The current reasons come first, so those that
+// ended longest ago are the first to lose their room.
+func NextReasonRecords(previous []candorv1alpha1.ReasonRecord, current []*candorv1alpha1.ClusterSuppression) []candorv1alpha1.ReasonRecord {
+	var all, next []candorv1alpha1.ReasonRecord
+	for _, s := range current {
+		reference := (&Rule{Kind: KindClusterSuppression, Name: s.Name}).Reference()
+		all = append(all, candorv1alpha1.ReasonRecord{Digest: DigestReason(reference, s.Spec.Reason), Reason: s.Spec.Reason})
+	}
+	slices.SortFunc(all, func(a, b candorv1alpha1.ReasonRecord) int { return cmp.Compare(a.Digest, b.Digest) })
+
+	size, isListed := 0, map[string]bool{}
+	for _, r := range append(all, previous...) {
+		if isListed[r.Digest] {
+			continue
+		}
+		if size += len(r.Reason) + reasonRecordOverhead; size > maxReasonRecordBytes {
+			break
+		}
+		next, isListed[r.Digest] = append(next, r), true
+	}
+	return next
 }
 
 // UnchangedSince returns the time since which the rule is known to have had its selectors and its Version, or the zero time.

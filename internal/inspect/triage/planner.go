@@ -46,7 +46,8 @@ type Planner struct {
 
 // NewPlanner returns a Planner for Findings in the namespaces of the policies.
 func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
-	return &Planner{Search: NewSearch(), policies: policies, rules: rules, now: now, reasons: sync.OnceValue(rules.Rules.ReasonsByDigest)}
+	reasons := sync.OnceValue(func() map[string]string { return rules.Rules.ReasonsByDigest(policies.Cluster) })
+	return &Planner{Search: NewSearch(), policies: policies, rules: rules, now: now, reasons: reasons}
 }
 
 var reportTypes = provider.ReportTypes()

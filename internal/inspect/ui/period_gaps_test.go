@@ -41,6 +41,22 @@ func TestATeamGetsTheRightClusterSuppressionWithoutItsReason(t *testing.T) {
 	g.Expect(missing).To(BeEmpty())
 }
 
+func TestAReasonOutlastsItsClusterSuppression(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}}
+	w.suppress("shared", 1, ruleFor(1, "Not called"))
+	w.reconcile(1)
+	records := suppression.NextReasonRecords(nil, []*candorv1alpha1.ClusterSuppression{&w.rules.ClusterSuppressions[0]})
+	w.remove("shared")
+	w.reconcile(7)
+
+	s := load.Snapshot{Time: march(9).Time, Findings: []candorv1alpha1.Finding{*w.finding}}
+	s.Policies.Cluster = make([]candorv1alpha1.ClusterSignalPolicy, 1)
+	s.Policies.Cluster[0].Status.ReasonRecords = suppression.NextReasonRecords(records, nil)
+	e := exportOf(t, s, 1, 5)
+	g.Expect(rowsOf(t, e)).To(ConsistOf(HaveKeyWithValue("Exception reason", "Not called")))
+	g.Expect(e.Missing).To(BeEmpty())
+}
+
 func TestAStatementOutlastsTheFixOfItsPackage(t *testing.T) {
 	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1, 2}}
 	var source candorv1alpha1.VEXSource

@@ -48,6 +48,24 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		p.WaitForStatus(ctx, haveRecord(Not(Or(BeZero(), wasRecreated))))
 	})
 
+	It("keep the reason of a deleted ClusterSuppression", func(ctx SpecContext) {
+		p := NewPlatform(ctx, trivy)
+		haveReasonOf := func(s *candorv1alpha1.ClusterSuppression) OmegaMatcher {
+			return HaveField("ReasonRecords", ContainElement(HaveField("Reason", s.Spec.Reason)))
+		}
+		create := func(name string) *candorv1alpha1.ClusterSuppression {
+			s := NewClusterSuppression(p.Name+"-"+name, candorv1alpha1.SuppressionSpec{VulnerabilityIDs: []string{"CVE-2034-0099"}})
+			s.Spec.Reason = "The reason of " + s.Name
+			CreateClusterScoped(ctx, s)
+			return s
+		}
+		first := create("first")
+		p.WaitForStatus(ctx, haveReasonOf(first))
+
+		Expect(Cluster.Client.Delete(ctx, first)).To(Succeed())
+		p.WaitForStatus(ctx, And(haveReasonOf(create("second")), haveReasonOf(first)))
+	})
+
 	It("act as one more policy in the namespaces that they select, without copies", func(ctx SpecContext) {
 		p := NewPlatform(ctx, trivy, func(s *ClusterPolicySpec) { s.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: 7} })
 		later, strict := p.AddTeam(ctx), NewTeam(ctx)

@@ -5,6 +5,7 @@ package status
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -72,7 +73,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
-	if err := r.recordNamespaces(ctx, c, findings); err != nil {
+	if err := errors.Join(r.recordNamespaces(ctx, c, findings), r.recordReasons(ctx, c)); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
 	r.recordOutage(p)
@@ -198,6 +199,7 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 		Watches(&candorv1alpha1.Finding{}, later, builder.WithPredicates(findingCountChanged)).
 		Watches(&candorv1alpha1.SignalPolicy{}, later, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, soon, specChanged).
+		Watches(&candorv1alpha1.ClusterSuppression{}, soon, specChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, soon, specChanged).
 		Watches(cache.NamespaceType(), later, builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.watchProviders(all)).

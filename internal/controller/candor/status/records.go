@@ -5,10 +5,12 @@ package status
 
 import (
 	"context"
+	"fmt"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // recordOutage adds the time before the manager started to status.outages, unless p was created afterwards.
@@ -46,5 +48,15 @@ func (r ClusterSignalPolicyReconciler) recordNamespaces(
 	}
 
 	c.Status.NamespaceRecords = history.NextNamespaces(c.Status.NamespaceRecords, existing, history.RetentionFor(r.Retention), r.Clock.Now())
+	return nil
+}
+
+// recordReasons sets status.reasonRecords, because the Findings must not show those reasons to a team.
+func (r ClusterSignalPolicyReconciler) recordReasons(ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy) error {
+	current, err := cache.ListCachedObjects(ctx, r.Cache, &candorv1alpha1.ClusterSuppression{})
+	if err != nil {
+		return fmt.Errorf("listing ClusterSuppressions: %w", err)
+	}
+	c.Status.ReasonRecords = suppression.NextReasonRecords(c.Status.ReasonRecords, current)
 	return nil
 }
