@@ -1067,6 +1067,29 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              reasonRecords:
+                description: reasonRecords lets an export show the reasons of ClusterSuppressions
+                  that were deleted. This field is internal to Candor.
+                items:
+                  description: ReasonRecord is a reason that a ClusterSuppression
+                    has or had.
+                  properties:
+                    digest:
+                      description: digest is the reasonDigest in the history of a
+                        Finding.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    reason:
+                      description: reason is the rule's reason.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - digest
+                  type: object
+                maxItems: 4096
+                type: array
+                x-kubernetes-list-type: atomic
               reports:
                 description: reports has the state of each selected provider that
                   reads reports. A change can take two hours to appear.
