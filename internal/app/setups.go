@@ -39,8 +39,8 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 	"github.com/candor-dev/candor/internal/watch/crdgate"
-	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/watch/listwatch"
+	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 
 // setup describes a controller and its admission webhook.

@@ -27,7 +27,8 @@ var _ = Describe("The search for installed packages", Label("trivy", "scan"), fu
 		search := func(args ...string) (result struct {
 			Items    []map[string]any
 			Complete bool
-		}) {
+		},
+		) {
 			GinkgoHelper()
 			output := run(ctx, "go", append([]string{"run", "./cmd/kubectl-candor", "-n", namespace, "cve", "-o", "json"}, args...)...)
 			Expect(json.Unmarshal([]byte(output), &result)).To(Succeed())
