@@ -299,7 +299,7 @@ type History struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4096
-	Exceptions []AppliedException `json:"exceptions,omitempty"`
+	Exceptions []AppliedException `json:"exceptions,omitempty"` //nolint:kubeapilinter // it misses the required field in TimeSpan
 
 	// exceptionsDigest is a hash of the exceptions that still apply. This field is internal to Candor.
 	// +optional
