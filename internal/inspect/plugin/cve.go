@@ -283,7 +283,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		}
 		printLine(cmd.ErrOrStderr(), verdict+" %s %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
-		if len(q.IDs()) > 0 && len(r.fixed) == 0 {
+		if len(q.IDs()) > 0 && len(r.fixed) == 0 && r.searched > 0 {
 			printLine(cmd.ErrOrStderr(), "The scanner's database can lag by days. To search for the affected package, use --installed NAME.")
 		} else if !q.HasOnlyIDs() {
 			printLine(cmd.ErrOrStderr(), "To search all installed packages, add --installed.")

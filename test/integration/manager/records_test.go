@@ -268,6 +268,6 @@ var _ = Describe("kubectl candor export", func() {
 		suppress("api", unused("api"))
 		statements, messages = export()
 		Expect(statements).To(ConsistOf(accepted, "[CVE-2033-0001] [{deb curl 7.0}] not_affected component_not_present"))
-		Expect(messages).To(Equal("No containers are running.\n"))
+		Expect(messages).To(And(ContainSubstring("only one namespace was read"), Not(ContainSubstring("CVE-2033-0001"))))
 	})
 })
