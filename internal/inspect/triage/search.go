@@ -68,6 +68,8 @@ type Search struct {
 	PartialCoverage string
 	// Scanners holds the scanners that are in use. Only their missing reports cause warnings.
 	Scanners Scanners
+	// MaxOccurrences, if set, is the number of matches in the reports above which Run refuses a search.
+	MaxOccurrences int
 
 	inventory *inventory
 	// index is nil until Prepare has run.
@@ -98,6 +100,8 @@ type Result struct {
 	Warnings []string
 	// Searched is the number of reported images and Findings that were searched.
 	Searched int
+	// IsRefused is true if the search has more matches than Search.MaxOccurrences. The other fields are then empty.
+	IsRefused bool
 }
 
 // run is the state of one call of Search.Run.
@@ -119,8 +123,13 @@ type run struct {
 // accepts. It applies no policy and no Suppression to the reports, so it also finds entries that are suppressed or in no Finding.
 // `kubectl candor cve` and the pages call it, after Prepare.
 func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Result {
+	count := s.countMatches(q, includes)
+	if s.MaxOccurrences > 0 && count > s.MaxOccurrences {
+		return Result{IsRefused: true}
+	}
+
 	r := &run{query: q, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
-	r.occurrences = make([]Occurrence, 0, s.countMatches(q, includes)) // growing in steps would need more than twice the memory
+	r.occurrences = make([]Occurrence, 0, count) // growing in steps would need more than twice the memory
 	var found []findings.Entry
 	for i := range s.index.reported {
 		t := &s.index.reported[i]
@@ -154,7 +163,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 		r.occurrences[i].IsExploited = s.index.exploited.Has(history.Key(o.ID))
 	}
 	warnings := slices.Concat(r.describeUnread(s.index.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
-	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
+	return Result{Occurrences: sortOccurrences(r.occurrences), Warnings: warnings, Searched: r.searched}
 }
 
 // countMatches returns at least the number of occurrences that Run finds in the reports.

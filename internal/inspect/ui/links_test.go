@@ -58,6 +58,8 @@ type site struct {
 	context string
 	pods    []*corev1.Pod
 	reports []*unstructured.Unstructured
+
+	maxOccurrences int
 }
 
 func newEmptySite(t *testing.T) *site {
@@ -189,6 +191,7 @@ func (s *site) Read(context.Context, func(int)) (*load.Snapshot, error) {
 }
 
 func (s *site) ReadReports(_ context.Context, _ *load.Snapshot, search *triage.Search) []string {
+	search.MaxOccurrences = s.maxOccurrences
 	for _, pod := range s.pods {
 		if s.isRead(pod.Namespace) {
 			search.Add(triage.NewPodPart(pod))

@@ -118,6 +118,20 @@ func TestARangeOfVersionsIsNoAllClear(t *testing.T) {
 	v.Expect(page.find(".complete")).To(BeEmpty())
 }
 
+func TestASearchWithTooManyMatchesIsRefusedAndNoAllClear(t *testing.T) {
+	s := newScannedSite(t)
+	s.run("shop", "indexer", "indexer:1", log4Shell)
+	s.maxOccurrences = 1
+
+	v := visit(s)
+	page := v.open("search?q=log4j")
+	v.Expect(page.text()).To(And(ContainSubstring("matches more than 1 occurrence"), ContainSubstring("cannot be ruled out")))
+	v.Expect(page.find(".complete")).To(BeEmpty())
+
+	// Only the matches in the page's scope count.
+	v.Expect(v.open("search?q=log4j&namespace=blog").texts(".id b")).To(ConsistOf(log4Shell))
+}
+
 func TestASearchForAPackagePointsToTheInstalledOnes(t *testing.T) {
 	v := visit(newScannedSite(t))
 	for query, want := range map[string][]string{

@@ -121,6 +121,13 @@ func (v *view) search(q triage.Query) []triage.Occurrence {
 		found := x.planner.Search.Run(q, func(namespace, workload string) bool {
 			return v.includesNamespace(namespace) && (v.Owner == "" || x.owners.Of(namespace, workload).MayBe(v.Owner))
 		})
+		if found.IsRefused {
+			v.Failures = append(v.Failures, fmt.Sprintf(
+				"The search matches more than %s. Use a whole name or an ID, select a namespace, or run kubectl candor cve.",
+				formatCount(x.planner.Search.MaxOccurrences, "occurrence")))
+			continue
+		}
+
 		x.owners.AddTo(found.Occurrences)
 		for i := range found.Occurrences {
 			found.Occurrences[i].Cluster = v.clusterOf(x)

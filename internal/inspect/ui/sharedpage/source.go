@@ -51,6 +51,10 @@ func (s *source) Read(ctx context.Context, _ func(int)) (*load.Snapshot, error) 
 	return s.reader().Read(ctx, s.clock, ui.Topics...)
 }
 
+// maxOccurrences limits a search to about 50 MiB. Otherwise, one user's search for "lib" could exhaust the memory for all users.
+const maxOccurrences = 250_000
+
 func (s *source) ReadReports(ctx context.Context, _ *load.Snapshot, search *triage.Search) []string {
+	search.MaxOccurrences = maxOccurrences
 	return s.reader().ReadReports(ctx, search)
 }
