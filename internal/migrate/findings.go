@@ -58,6 +58,7 @@ func (m Findings) Get(ctx context.Context, id findings.Identity) (*candorv1alpha
 	if current != nil {
 		verify.SetObserved(migrated, candorv1alpha1.OutcomeReplaced)
 	}
+	RemoveRetiredLabel(stored, migrated)
 	err = m.Client.Patch(ctx, migrated, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
 	if client.IgnoreNotFound(err) != nil {
 		return nil, fmt.Errorf("migrating Finding %s/%s: %w", stored.Namespace, stored.Name, err)
@@ -106,9 +107,10 @@ func (m Findings) ReadReplaced(ctx context.Context, id findings.Identity, revisi
 func (m Findings) EndReplaced(ctx context.Context, id findings.Identity, revisions []reader.Ref) error {
 	former, err := m.listFormer(ctx, id, revisions)
 	for _, f := range former {
-		replaced := f.DeepCopy()
+		base, replaced := f.DeepCopy(), f.DeepCopy()
 		verify.SetObserved(replaced, candorv1alpha1.OutcomeReplaced)
-		if err := m.Client.Patch(ctx, replaced, client.MergeFrom(f)); client.IgnoreNotFound(err) != nil {
+		RemoveRetiredLabel(base, replaced)
+		if err := m.Client.Patch(ctx, replaced, client.MergeFrom(base)); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("replacing Finding %s/%s: %w", f.Namespace, f.Name, err)
 		}
 	}

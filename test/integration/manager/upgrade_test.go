@@ -141,7 +141,7 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 		}
 		for id, observed := range map[string]string{"cleared": "Cleared", "present": "Present"} {
 			CreateWithStatus(ctx, ParseManifest(fmt.Sprintf(`{apiVersion: candor.dev/v1alpha1, kind: Finding,
-				metadata: {name: %s, namespace: %s, annotations: {candor.dev/signalled-at: %q}},
+				metadata: {name: %s, namespace: %s, labels: {candor.dev/outcome: open}, annotations: {candor.dev/signalled-at: %q}},
 				spec: {observed: %s, severity: HIGH, summary: The disk is full.,
 				evidence: {digest: %q, total: 1, muted: 1, mutedBy: [known]},
 				source: {provider: webhook, kind: Database, name: orders, refKind: WebhookEvent/default, refName: %s}}}`,
@@ -162,11 +162,13 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 			candorv1alpha1.AnnotationSignalTime: signaledAt.Add(time.Second).Format(time.RFC3339),
 		}))
 		Expect(f.Spec.Evidence).To(Equal(&candorv1alpha1.Evidence{Digest: digest, Total: 1, Suppressed: 1, SuppressedBy: []string{"known"}}))
+		Expect(f.Labels).NotTo(HaveKey("candor.dev/outcome"))
 
 		StartManager(ctx)
 		for _, id := range []string{"cleared", "present"} {
 			Eventually(func() []candorv1alpha1.Finding { return t.Findings(ctx) }).Should(ContainElement(And(
-				HaveField("Name", identity(id).LegacyFindingName()), HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeResolved))))
+				HaveField("Name", identity(id).LegacyFindingName()), HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeResolved),
+				HaveField("Labels", Not(HaveKey("candor.dev/outcome"))))))
 		}
 	})
 

@@ -158,13 +158,10 @@ func (r *Reconciler) write(ctx context.Context, current, next, stored *candorv1a
 	}
 }
 
-// retiredStateLabel is a copy of the state label that Findings stored before version 0.14.0 have. The cache omits it.
-const retiredStateLabel = "candor.dev/outcome"
-
 // patchFrom returns the patch that turns a cached Finding into next, and completes next for it.
 func patchFrom(cached, next, stored *candorv1alpha1.Finding) client.Patch {
 	base := cached.DeepCopy()
-	metav1.SetMetaDataLabel(&base.ObjectMeta, retiredStateLabel, "") // next lacks it, so the patch removes it
+	migrate.RemoveRetiredLabel(base, next)
 	base = withUnreadMetadata(base, next)
 	if stored != nil && cached.Spec.History != nil && next.Spec.History != cached.Spec.History {
 		base.Spec.History = stored.Spec.History // otherwise, the patch would not remove an emptied list

@@ -215,6 +215,7 @@ func (r *SignalReceiver) write(ctx context.Context, id findings.Identity, signal
 	if current == nil {
 		err = r.Client.Create(ctx, f)
 	} else {
+		migrate.RemoveRetiredLabel(stored, f)
 		err = r.Client.Patch(ctx, f, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
 	}
 	if err == nil {
