@@ -31,6 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/inspect/health"
 	"github.com/candor-dev/candor/internal/inspect/load"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 const nameLabel = "app.kubernetes.io/name"
@@ -208,6 +209,8 @@ func readListing[T any](ctx context.Context, r *healthReader, kind schema.GroupV
 				undecodable = fmt.Errorf("%w %s: %w", errUndecodable, client.ObjectKeyFromObject(u), err)
 				return
 			}
+
+			listwatch.Translate(&item)
 			items = append(items, item)
 		}, append(options, in)...)
 		return items, errors.Join(err, undecodable)

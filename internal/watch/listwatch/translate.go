@@ -14,7 +14,8 @@ import (
 // A stored resource can have deprecated names. They are translated when it is decoded, so that all other code sees only the current ones.
 // Never write the spec of a translated resource back with Update.
 
-func translate(object runtime.Object) {
+// Translate replaces the deprecated names in a resource that was decoded in another way than with this package.
+func Translate(object any) {
 	if o, canHaveOldNames := object.(interface{ TranslateDeprecated() []string }); canHaveOldNames {
 		o.TranslateDeprecated()
 	}
@@ -29,7 +30,7 @@ func (r TranslatingReader) Get(ctx context.Context, key client.ObjectKey, object
 		return err
 	}
 
-	translate(object)
+	Translate(object)
 	return nil
 }
 
@@ -40,7 +41,7 @@ func (r TranslatingReader) List(ctx context.Context, list client.ObjectList, opt
 	}
 
 	return meta.EachListItem(list, func(item runtime.Object) error {
-		translate(item)
+		Translate(item)
 		return nil
 	})
 }

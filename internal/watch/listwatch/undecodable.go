@@ -52,7 +52,7 @@ func unmarshal(data []byte, empty client.Object, options json.Options) (client.O
 		object := empty.DeepCopyObject().(client.Object)
 		err := json.Unmarshal(data, object, lenient, options)
 		if err == nil {
-			translate(object)
+			Translate(object)
 			if fields == nil {
 				return object, nil
 			}

@@ -61,9 +61,9 @@ var _ = Describe("The admission webhooks", func() {
 		Expect(c.Create(ctx, shared, dryRun)).To(MatchError(ContainSubstring("spec.namespaceSelector.matchExpressions[0].values")))
 
 		platform := builder.ClusterPolicy("platform", []string{"webhook", "trivy", "trivy/cluster-rbac"})
-		platform.Spec.ClusterResources = true
+		platform.Spec.ClusterResources, platform.Spec.UnknownSeverity = true, "High"
 		Expect(c.Create(ctx, platform.DeepCopy(), dryRun)).To(Succeed())
-		Expect(c.NewWarnings()).To(ConsistOf(HavePrefix("spec.providers[2]: ")))
+		Expect(c.NewWarnings()).To(ConsistOf(HavePrefix("spec.providers[2]: "), "spec.unknownSeverity: deprecated; use the value HIGH"))
 		platform.Spec.NamespaceSelector = shared.Spec.NamespaceSelector
 		Expect(c.Create(ctx, platform, dryRun)).To(MatchError(ContainSubstring("spec.namespaceSelector.matchExpressions[0].values")))
 
