@@ -206,7 +206,7 @@ vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the cod
 	$(GOVULNCHECK) ./...
 
 .PHONY: verify
-verify: ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
+verify: ## Fail if OLM v1 would refuse the CRDs, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
 	hack/verify-unchanged.sh $(MAKE) --no-print-directory generate manifests docs bundle verify-crd-upgrade tidy
 	$(test_checks) -run TestChartInstallsWhatKustomizeInstalls ./packaging
 

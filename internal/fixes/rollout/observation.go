@@ -41,8 +41,8 @@ func (o *Observation) Add(pod *corev1.Pod) {
 		o.groups = append(o.groups, p)
 		return
 	}
-	o.groups[i].created = later(o.groups[i].created, p.created)
-	o.groups[i].started = later(o.groups[i].started, p.started)
+	o.groups[i].created = slices.MaxFunc([]time.Time{o.groups[i].created, p.created}, time.Time.Compare)
+	o.groups[i].started = slices.MaxFunc([]time.Time{o.groups[i].started, p.started}, time.Time.Compare)
 }
 
 // IsEmpty reports whether no Pod counts.
@@ -74,11 +74,4 @@ func (o *Observation) findFailure(pods []Pod) candorv1alpha1.FailureCause {
 
 func areReady(pods []Pod) bool {
 	return len(pods) > 0 && !slices.ContainsFunc(pods, func(p Pod) bool { return p.health != ready })
-}
-
-func later(a, b time.Time) time.Time {
-	if a.After(b) {
-		return a
-	}
-	return b
 }

@@ -23,7 +23,7 @@ type Update struct {
 	// TradeOff is set instead of Proposal if a user has to decide.
 	TradeOff *candorv1alpha1.Candidate `json:"tradeOff,omitempty"`
 	NextStep nextstep.Step             `json:"nextStep"`
-	// Declined is the sentence of the Message that names the declined versions. It can be empty.
+	// Declined is the sentence that names the declined versions. It can be empty.
 	Declined string `json:"-"`
 }
 

@@ -31,10 +31,6 @@ func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []ca
 	if len(u.Status.Candidates) > 0 || !imageupdate.NamesOneBuild(u.Spec.Image) {
 		return nil
 	}
-	defer func() { // the builds are among the inputs
-		check := u.Status.RegistryCheck
-		check.InputsHash = searchInputs(check.Kind, u, p.settings)
-	}()
 	var previous []candorv1alpha1.Candidate
 	if !isRequested {
 		previous = slices.DeleteFunc(slices.Clone(earlier), func(c candorv1alpha1.Candidate) bool { return !c.AdviceOnly })
