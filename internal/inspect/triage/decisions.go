@@ -161,7 +161,7 @@ func (p *Planner) Assess(ctx context.Context, list []candorv1alpha1.Finding) ([]
 		subject := fmt.Sprintf("%s in package %s of image %s", key.id, key.name, key.repository)
 		switch {
 		case key.digest == "" || key.repository == "" || result.PackageURL == "":
-			warnings = append(warnings, subject+" is omitted because the report has no image digest or package URL.")
+			warnings = append(warnings, subject+" is omitted because the report lacks the image digest or the package URL.")
 		case a.isOpen && result.Status == candorv1alpha1.VEXNotAffected:
 			warnings = append(warnings, subject+" is omitted because it is not suppressed in every workload that runs the image.")
 		default:

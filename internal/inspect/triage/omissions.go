@@ -28,7 +28,7 @@ func DescribeOmissions(policies []candorv1alpha1.SignalPolicy) []string {
 		policy.Describe(first), strings.Join(counts, ", "), formatOmitted(len(affected)-1))
 	for _, omission := range first.Status.Omitted {
 		if len(omission.Packages) > 0 {
-			warning += " These packages have only unrated vulnerabilities: " + strings.Join(omission.Packages, ", ") + "."
+			warning += " In the named policy, these packages have only unrated vulnerabilities: " + strings.Join(omission.Packages, ", ") + "."
 		}
 	}
 	return []string{warning}
