@@ -6,9 +6,10 @@ package v1alpha1
 // Condition types. In normal operation, conditions are True. The exceptions are ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, MemoryLimitReached, InstallationIncomplete, FixesBlocked, Expired, Suppressed and Overdue.
 const (
-	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the resource's entire spec. On an
-	// Explanation, the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no
-	// notifications are awaiting delivery. On a ClusterSuppression or VEXSource, the condition is True when the spec or document is valid.
+	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the resource's spec. Failures of
+	// a policy's sinks or of Git have their own conditions. On an Explanation, the condition is True when the LLM has returned at least one
+	// hypothesis. On a sink, the condition is True when no notifications are awaiting delivery. On a ClusterSuppression or VEXSource, the
+	// condition is True when the spec or document is valid.
 	ConditionReady = "Ready"
 	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
