@@ -1681,9 +1681,9 @@ spec:
                     type: integer
                 type: object
               wasResolved:
-                description: wasResolved is true if the Finding is stale because the
-                  reports no longer prove its resolution. This field is internal to
-                  Candor.
+                description: |-
+                  wasResolved is true if the Finding was resolved, but the reports no longer prove that, or no policy selects it. This field is
+                  internal to Candor.
                 type: boolean
             required:
             - severity

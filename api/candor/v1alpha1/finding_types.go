@@ -124,7 +124,8 @@ type FindingSpec struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	ReplacedRevisions []string `json:"replacedRevisions,omitempty"`
 
-	// wasResolved is true if the Finding is stale because the reports no longer prove its resolution. This field is internal to Candor.
+	// wasResolved is true if the Finding was resolved, but the reports no longer prove that, or no policy selects it. This field is
+	// internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Was resolved",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	WasResolved bool `json:"wasResolved,omitempty"`

@@ -884,8 +884,9 @@ spec:
           steps field omits.
         displayName: Upgrades
         path: upgradePlan.totalSteps
-      - description: wasResolved is true if the Finding is stale because the reports
-          no longer prove its resolution. This field is internal to Candor.
+      - description: |-
+          wasResolved is true if the Finding was resolved, but the reports no longer prove that, or no policy selects it. This field is
+          internal to Candor.
         displayName: Was resolved
         path: wasResolved
         x-descriptors:

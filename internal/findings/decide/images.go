@@ -106,7 +106,7 @@ func (s *step) findReportingDigests(named string) []string {
 // recordReplaced sets the fields of next that reveal a later rollback. The other fields must already have their new values. An ordinary
 // rollout changes the recorded fields only together with another field, so they cost no write of their own.
 func (s *step) recordReplaced(next *candorv1alpha1.FindingSpec) {
-	next.WasResolved = s.wasResolved() && next.Observed == candorv1alpha1.OutcomeStale
+	next.WasResolved = s.wasResolved() && (next.Observed == candorv1alpha1.OutcomeStale || !s.IsGoverned)
 	next.ReplacedDigest, next.ReplacedRevisions = "", nil
 	digests := s.listEarlierDigests(next)
 	if next.Observed == candorv1alpha1.OutcomeResolved || next.WasResolved {

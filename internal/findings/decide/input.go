@@ -159,7 +159,7 @@ func (s *step) isTracked() bool {
 	return s.current != nil && s.observed() != candorv1alpha1.OutcomeReplaced
 }
 
-// wasResolved reports whether the Finding is resolved, or is stale only because the proof for its resolution is missing.
+// wasResolved reports whether the Finding is resolved, or has only lost the proof for its resolution or its policy since then.
 func (s *step) wasResolved() bool {
 	return s.observed() == candorv1alpha1.OutcomeResolved || s.spec.WasResolved
 }

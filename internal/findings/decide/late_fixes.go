@@ -62,12 +62,13 @@ func (s *step) judgeReturn() verdict {
 	return v
 }
 
-// findFixesWithoutPolicy returns the IDs that were fixed while no policy selected the Finding. v must close IDs.
+// findFixesWithoutPolicy returns the IDs that were fixed while no policy selected the Finding. v must close IDs. A Finding
+// that was already resolved has none, because its image was replaced earlier.
 func (s *step) findFixesWithoutPolicy(v verdict) []string {
 	hadNoPolicy := s.observed() == candorv1alpha1.OutcomeOutOfPolicy && policy.ParseSelection(s.spec.Selection) == nil
 	// A closed Finding takes its outcome from the IDs that were closed last, so a fix of only some of them would resolve it.
 	isSettled := v.outcome == candorv1alpha1.OutcomeStillPresent || v.outcome == candorv1alpha1.OutcomeResolved
-	if !hadNoPolicy || !isSettled || s.Type.IsCombined || !s.hasUsableReport() {
+	if !hadNoPolicy || !isSettled || s.wasResolved() || s.Type.IsCombined || !s.hasUsableReport() {
 		return nil
 	}
 

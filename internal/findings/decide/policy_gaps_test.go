@@ -36,3 +36,29 @@ func TestTheTimeWithoutAPolicyEndsWhenOneReturns(t *testing.T) {
 		}
 	}
 }
+
+func TestAReturningPolicyChangesNothingInAResolvedFinding(t *testing.T) {
+	for name, meanwhile := range map[string]func(*fakeCluster){
+		"nothing has changed":      func(*fakeCluster) {},
+		"the workload was deleted": func(c *fakeCluster) { clear(c.reports); clear(c.pods); c.state = reader.WorkloadGone },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+			c.runPod(0, "old")
+			c.report(0, latest("old", "CVE-1"))
+			c.report(0, latest("old", "CVE-1:LOW"))
+			c.runPod(0, "new")
+			c.report(0, latest("new"))
+			c.advance(10 * day)
+			g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+
+			policies := c.policies
+			c.policies = nil
+			c.reconcile()
+			meanwhile(c)
+			c.now, c.policies = c.now.Add(time.Minute), policies
+			c.reconcile()
+			g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+		})
+	}
+}

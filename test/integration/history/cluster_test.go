@@ -69,6 +69,8 @@ type workload struct {
 	observedPackages map[string][]string
 	// formerIDs maps the IDs that were renamed while they were open to their previous names.
 	formerIDs map[string]string
+	// policyGaps lists the times without a policy that an export must name.
+	policyGaps []pause
 	// isUnscannable is true while the scanner fails on the image. report then stays that of the last scan.
 	isUnscannable bool
 	// blink changes the next scan of an advisory, and reports whether that scan lists it.

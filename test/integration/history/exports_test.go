@@ -35,6 +35,8 @@ type pendingExport struct {
 	period triage.Period
 	// rows maps each expected row to the Suppressions that were in force for it.
 	rows map[row][]*candorv1alpha1.Suppression
+	// vanished has the Findings that can be stale at the end of the period.
+	vanished sets.Set[string]
 }
 
 // row holds the cells of an export that the model has too.
@@ -52,9 +54,9 @@ func (s *simulation) auditUntil(t time.Time) {
 	for next := a.month.AddDate(0, 1, 0); !next.After(t); next = next.AddDate(0, 1, 0) {
 		period := triage.Period{Since: a.month, Until: next.Add(-time.Second)}
 		s.clock.SetTime(period.Until)
-		rows := s.expectedRows(period)
+		rows, vanished := s.expectedRows(period), s.listVanished()
 		noon := next.Add(12 * time.Hour)
-		a.pending = append(a.pending, pendingExport{noon, period, rows}, pendingExport{noon.Add(90 * day), period, rows})
+		a.pending = append(a.pending, pendingExport{noon, period, rows, vanished}, pendingExport{noon.Add(90 * day), period, rows, vanished})
 		a.month = next
 	}
 
@@ -141,11 +143,7 @@ func (s *simulation) compareExport(e pendingExport) {
 	}
 
 	export := s.export(e.period, e.due)
-	for _, warning := range export.Missing {
-		if !strings.Contains(warning, "No policy selected some or all Findings in namespace "+changingNamespace+" ") {
-			differ("warns: %s", warning)
-		}
-	}
+	s.compareWarnings(e, export.Missing, differ)
 
 	var text strings.Builder
 	must(0, export.WriteCSV(&text))

@@ -70,6 +70,8 @@ type record struct {
 	firstSeen, closed time.Time
 	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged package.
 	wasFixed bool
+	// hasVanished is true if the ID was last closed because it vanished.
+	hasVanished bool
 	// lacksPolicy is true from the time when a gap in the policy closes the ID until Candor reads a report again.
 	lacksPolicy bool
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
@@ -122,6 +124,7 @@ func (r *record) due(waitsForFix bool, kevDate time.Time) time.Time {
 
 // observe updates the model when Candor has read a workload's report. Candor cannot know what came and went while it was down.
 func (s *simulation) observe(w *workload) {
+	s.observePolicyGap(w)
 	now, selected, reported := s.clock.Now(), map[string]entry{}, sets.New[string]()
 	policies := s.selectionIn(w.namespace)
 	for _, e := range w.report {
@@ -139,7 +142,7 @@ func (s *simulation) observe(w *workload) {
 			continue
 		}
 		r.closed, r.wasFixed = now, isGone && !w.keepsAnyPackage(id)
-		if isGone && !r.wasFixed {
+		if r.hasVanished = isGone && !r.wasFixed; r.hasVanished {
 			s.counts["vanished from the same image"]++
 		}
 		if r.wasFixed {
