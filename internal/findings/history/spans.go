@@ -15,8 +15,8 @@ import (
 const (
 	// MinGap is the shortest time without a policy or a manager that Candor records. An upgrade or a recreated policy takes less.
 	MinGap = time.Hour
-	// maxGaps is the limit of history.policyGaps and of status.outages.
-	maxGaps = 8
+	// MaxGaps is the limit of history.policyGaps and of status.outages.
+	MaxGaps = 8
 )
 
 // EndOf returns the end of a span, or a time in the far future if it has not ended.
@@ -55,7 +55,7 @@ func AddGap(gaps []candorv1alpha1.TimeSpan, gap candorv1alpha1.TimeSpan) []cando
 	}
 
 	gaps = append(slices.Clone(gaps), gap)
-	if len(gaps) <= maxGaps {
+	if len(gaps) <= MaxGaps {
 		return gaps
 	}
 

@@ -87,16 +87,26 @@ func joinSpans(spans []candorv1alpha1.TimeSpan) string {
 	return strings.Join(texts, " and ")
 }
 
+// describeEffect returns what follows from some gaps. longest is the length of the longest list that one of them is from.
+func describeEffect(longest int) string {
+	const effect = "Changes in that time have a later date, or are missing."
+	if longest < history.MaxGaps {
+		return effect
+	}
+	return fmt.Sprintf("%s The times can be overstated, because Candor joins the closest gaps if there are more than %d.", effect, history.MaxGaps)
+}
+
 func (e *Export) describeOutages(x *index) []string {
 	var outages []candorv1alpha1.TimeSpan
+	longest := 0
 	for _, p := range x.Policies.All() {
-		outages = append(outages, p.Status.Outages...)
+		outages, longest = append(outages, p.Status.Outages...), max(longest, len(p.Status.Outages))
 	}
 	outages = slices.DeleteFunc(outages, func(s candorv1alpha1.TimeSpan) bool { return !e.overlaps(s) })
 
 	var texts []string
 	if len(outages) > 0 {
-		texts = append(texts, fmt.Sprintf("The manager was not running %s. Changes in that time have a later date, or are missing.", joinSpans(outages)))
+		texts = append(texts, fmt.Sprintf("The manager was not running %s. %s", joinSpans(outages), describeEffect(longest)))
 	}
 	changedLater := func(f candorv1alpha1.Finding) bool {
 		return f.Spec.History != nil && f.Spec.History.ChangeTime.After(e.End)
@@ -108,7 +118,7 @@ func (e *Export) describeOutages(x *index) []string {
 }
 
 func (e *Export) describePolicyGaps(x *index) []string {
-	byNamespace := map[string][]candorv1alpha1.TimeSpan{}
+	byNamespace, longest := map[string][]candorv1alpha1.TimeSpan{}, 0
 	for i := range x.Findings {
 		f := &x.Findings[i]
 		if f.Spec.History == nil || !e.view.includes(f) {
@@ -117,6 +127,7 @@ func (e *Export) describePolicyGaps(x *index) []string {
 		for _, gap := range f.Spec.History.PolicyGaps {
 			if e.overlaps(gap) {
 				byNamespace[f.Namespace] = append(byNamespace[f.Namespace], gap)
+				longest = max(longest, len(f.Spec.History.PolicyGaps))
 			}
 		}
 	}
@@ -124,8 +135,9 @@ func (e *Export) describePolicyGaps(x *index) []string {
 		return nil
 	}
 
-	return []string{fmt.Sprintf("No policy selected some or all Findings in namespace %s %s. Changes in that time have a later date, or are missing.",
-		triage.FormatNames(slices.Sorted(maps.Keys(byNamespace))), joinSpans(slices.Concat(slices.Collect(maps.Values(byNamespace))...)))}
+	names := triage.FormatNames(slices.Sorted(maps.Keys(byNamespace)))
+	times := joinSpans(slices.Concat(slices.Collect(maps.Values(byNamespace))...))
+	return []string{fmt.Sprintf("No policy selected some or all Findings in namespace %s %s. %s", names, times, describeEffect(longest))}
 }
 
 // describeDeletedNamespaces names the deleted namespaces for every owner, because their Findings can have had any.

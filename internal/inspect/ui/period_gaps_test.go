@@ -131,7 +131,7 @@ func TestAFixWithoutAPolicyIsRecordedAndTheGapIsNamed(t *testing.T) {
 
 		rows, missing := w.export(10, 9, w.rules)
 		g.Expect(rows[flawID(1)]).To(HaveKeyWithValue("State", "Fixed"))
-		g.Expect(missing).To(ContainSubstring("namespace shop from Mar 5, 2026 12:00 UTC to Mar 8"))
+		g.Expect(missing).To(And(ContainSubstring("namespace shop from Mar 5, 2026 12:00 UTC to Mar 8"), Not(ContainSubstring("overstated"))))
 		_, missing = w.export(10, 4, w.rules)
 		g.Expect(missing).To(BeEmpty())
 	}
@@ -177,7 +177,7 @@ func TestAnExportNamesOutagesAndDeletedNamespaces(t *testing.T) {
 		status.Outages = history.AddGap(status.Outages, candorv1alpha1.TimeSpan{StartTime: march(day), EndTime: march(day + 1)})
 	}
 	g.Expect(status.Outages).To(HaveLen(8))
-	g.Expect(missing(4, 31)).To(ContainSubstring("not running from Mar 30"))
+	g.Expect(missing(4, 31)).To(And(ContainSubstring("not running from Mar 30"), ContainSubstring("overstated")))
 	g.Expect(missing(4, 29)).NotTo(ContainSubstring("not running"))
 }
 

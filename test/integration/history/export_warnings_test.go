@@ -14,9 +14,6 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
-// maxPolicyGaps is the number of gaps that a Finding keeps apart.
-const maxPolicyGaps = 8
-
 // observePolicyGap records when the lack of a policy closes a workload's IDs, and when a policy returns.
 func (s *simulation) observePolicyGap(w *workload) {
 	now, last := s.clock.Now(), len(w.policyGaps)-1
@@ -55,7 +52,7 @@ func (s *simulation) listPolicyGaps(period triage.Period) (certain, possible set
 		if slices.ContainsFunc(gaps, overlaps) {
 			certain.Insert(w.namespace)
 		}
-		if len(gaps) > maxPolicyGaps && overlaps(pause{gaps[0].start, gaps[len(gaps)-1].end}) {
+		if len(gaps) > history.MaxGaps && overlaps(pause{gaps[0].start, gaps[len(gaps)-1].end}) {
 			possible.Insert(w.namespace)
 		}
 	}
