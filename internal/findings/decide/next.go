@@ -310,8 +310,12 @@ func (s *step) judgeWithoutReport(workload presence) verdict {
 // period applies, unless the workload was rolled back to an image or a revision from before the resolution.
 func (s *step) judgeResolved() verdict {
 	s.checkPodsOfResolved()
-	if pod := s.findUnscannedPod(s.spec.ReplacedDigest); pod != "" {
-		return s.recur(pod, s.spec.ReplacedDigest)
+	affectedPod := s.findUnscannedPod(s.spec.ReplacedDigest)
+	switch {
+	case s.hasReturnedBelowPolicy(affectedPod != ""):
+		return closeAll(candorv1alpha1.OutcomeOutOfPolicy, "")
+	case affectedPod != "":
+		return s.recur(affectedPod, s.spec.ReplacedDigest)
 	}
 	for _, digest := range s.spec.EarlierDigests {
 		if pod := s.findUnscannedPod(digest); pod != "" { // the Finding's entries are those of a later image, so it cannot recur
@@ -331,13 +335,22 @@ func (s *step) judgeResolved() verdict {
 			"Deploy the fixed revision, or check the scanner's log.", revision))
 	}
 	switch {
-	case !s.isGraceOver() && s.observed() == candorv1alpha1.OutcomeResolved:
+	case !s.isGraceOver() && s.observed() != candorv1alpha1.OutcomeStale:
 		return wait
 	case s.gap != nil:
 		return stale(s.gap.Message)
 	default:
 		return stale("")
 	}
+}
+
+// hasReturnedBelowPolicy reports whether a resolved Finding's problems came back while it had no policy, and the new policy omits them.
+func (s *step) hasReturnedBelowPolicy(runsAffectedImage bool) bool {
+	if s.observed() != candorv1alpha1.OutcomeOutOfPolicy {
+		return false
+	}
+	isReported := func(item history.Item) bool { return s.isReported(item.ID) }
+	return slices.ContainsFunc(s.knownIDs(), isReported) || runsAffectedImage && !slices.ContainsFunc(s.listedEntries(), s.Filter.Matches)
 }
 
 // judgeDeleted checks whether a deleted workload was recreated with its old Pods, as kubectl delete --cascade=orphan allows.

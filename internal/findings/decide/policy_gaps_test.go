@@ -9,6 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -37,28 +38,63 @@ func TestTheTimeWithoutAPolicyEndsWhenOneReturns(t *testing.T) {
 	}
 }
 
-func TestAReturningPolicyChangesNothingInAResolvedFinding(t *testing.T) {
-	for name, meanwhile := range map[string]func(*fakeCluster){
-		"nothing has changed":      func(*fakeCluster) {},
-		"the workload was deleted": func(c *fakeCluster) { clear(c.reports); clear(c.pods); c.state = reader.WorkloadGone },
+func TestAReturningPolicyDatesNoFixInAResolvedFinding(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	c.runPod(0, "old")
+	c.report(0, latest("old", "CVE-1"))
+	c.report(0, latest("old", "CVE-1:LOW"))
+	c.runPod(0, "new")
+	c.report(0, latest("new"))
+	c.advance(10 * day)
+	g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+
+	c.recreatePolicy("HIGH", func(*fakeCluster) {})
+	g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+}
+
+func TestAReturningPolicyJudgesAResolvedFindingAgain(t *testing.T) {
+	loseReport := func(c *fakeCluster) { clear(c.reports) }
+	deleteWorkload := func(c *fakeCluster) { clear(c.reports); clear(c.pods); c.state = reader.WorkloadGone }
+	rollBack := func(c *fakeCluster) { clear(c.reports); c.runPod(0, "old") }
+	rollBackAndScan := func(c *fakeCluster) { rollBack(c); c.reports[c.subject(0)] = latest("old", "CVE-1") }
+
+	for name, test := range map[string]struct {
+		meanwhile   func(*fakeCluster)
+		minSeverity candorv1alpha1.Severity
+		after       time.Duration
+		want        candorv1alpha1.Outcome
+	}{
+		"a rescan":                            {loseReport, "HIGH", 0, candorv1alpha1.OutcomeOutOfPolicy},
+		"a failed rescan":                     {loseReport, "HIGH", grace, candorv1alpha1.OutcomeStale},
+		"a deleted workload":                  {deleteWorkload, "HIGH", day, candorv1alpha1.OutcomeResolved},
+		"a scanned rollback":                  {rollBackAndScan, "HIGH", 0, stillPresent},
+		"a rollback that is not scanned":      {rollBack, "HIGH", 0, stillPresent},
+		"a scanned rollback below the policy": {rollBackAndScan, "CRITICAL", 30 * day, candorv1alpha1.OutcomeOutOfPolicy},
+		"a recent rollback below the policy":  {rollBack, "CRITICAL", time.Minute, candorv1alpha1.OutcomeOutOfPolicy},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+			c := newWorkload(t, "StatefulSet")
 			c.runPod(0, "old")
 			c.report(0, latest("old", "CVE-1"))
-			c.report(0, latest("old", "CVE-1:LOW"))
 			c.runPod(0, "new")
 			c.report(0, latest("new"))
-			c.advance(10 * day)
-			g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+			c.advance(day)
 
-			policies := c.policies
-			c.policies = nil
-			c.reconcile()
-			meanwhile(c)
-			c.now, c.policies = c.now.Add(time.Minute), policies
-			c.reconcile()
-			g.Expect(c.states()).To(Equal("Resolved CVE-1=OutOfPolicy"))
+			c.recreatePolicy(test.minSeverity, test.meanwhile)
+			c.advance(test.after)
+			NewWithT(t).Expect(c.finding.Spec.Observed).To(Equal(test.want))
 		})
 	}
+}
+
+// recreatePolicy leaves the Finding without a policy for a minute.
+func (c *fakeCluster) recreatePolicy(minSeverity candorv1alpha1.Severity, meanwhile func(*fakeCluster)) {
+	policies := c.policies
+	c.policies = nil
+	c.reconcile()
+	meanwhile(c)
+
+	policies[0].Spec.MinSeverity = minSeverity
+	c.now, c.policies = c.now.Add(time.Minute), policies
+	c.reconcile()
 }
