@@ -30,8 +30,8 @@ var _ = Describe("A fix that crashes in staging", Label("trivy"), func() {
 		needs.Variables(GinkgoTB(), "E2E_PUSH", "E2E_EXPOSE", "E2E_FLUX")
 		By("pushing a vulnerable image and a fixed one")
 		publishAdvisories(ctx, opensslAdvisory)
-		vulnerable := pushImage(ctx, "checkout:1.0.0", "openssl=3.5.3-r0")
-		fixed := pushImage(ctx, "checkout:1.0.1", "openssl=3.5.4-r0")
+		vulnerable := pushImage(ctx, "cashier:1.0.0", "openssl=3.5.3-r0")
+		fixed := pushImage(ctx, "cashier:1.0.1", "openssl=3.5.4-r0")
 
 		By("deploying two environments with Flux")
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
