@@ -35,20 +35,19 @@ type sharedRules struct {
 
 func (*sharedRules) ApplyToList(*client.ListOptions) {}
 
-func (q ruleQuery) newObjects() (client.Object, client.ObjectList) {
-	switch q.kind {
-	case suppression.KindSuppression:
-		return &candorv1alpha1.Suppression{}, &candorv1alpha1.SuppressionList{}
-	case suppression.KindClusterSuppression:
-		return &candorv1alpha1.ClusterSuppression{}, &candorv1alpha1.ClusterSuppressionList{}
-	default:
-		return &candorv1alpha1.VEXSource{}, &candorv1alpha1.VEXSourceList{}
-	}
+// ruleTypes has an empty resource and an empty list for each kind. Every reconciliation asks for rules, so the resources are shared.
+var ruleTypes = map[string]struct {
+	object client.Object
+	list   client.ObjectList
+}{
+	suppression.KindSuppression:        {&candorv1alpha1.Suppression{}, &candorv1alpha1.SuppressionList{}},
+	suppression.KindClusterSuppression: {&candorv1alpha1.ClusterSuppression{}, &candorv1alpha1.ClusterSuppressionList{}},
+	suppression.KindVEXSource:          {&candorv1alpha1.VEXSource{}, &candorv1alpha1.VEXSourceList{}},
 }
 
 // run returns the rules. If reader is based on a SharingCache, they are sorted and indexed only once until a resource of the kind changes.
 func (q ruleQuery) run(ctx context.Context, reader client.Reader, options ...client.ListOption) (suppression.Rules, error) {
-	_, list := q.newObjects()
+	list := ruleTypes[q.kind].list.DeepCopyObject().(client.ObjectList)
 	shared := &sharedRules{query: q}
 	if err := reader.List(ctx, list, append(options, client.InNamespace(q.namespace), shared)...); err != nil {
 		return suppression.Rules{}, err
@@ -88,8 +87,7 @@ type versionedRules struct {
 // get compares the version of the informer's store. An event handler could not discard the results in time, because another controller
 // can receive the same event first.
 func (s *ruleSets) get(ctx context.Context, c cache.Cache, q ruleQuery) (*suppression.Rules, error) {
-	object, _ := q.newObjects()
-	store, err := GetIndexer(ctx, c, object)
+	store, err := GetIndexer(ctx, c, ruleTypes[q.kind].object)
 	if err != nil {
 		return nil, err
 	}
