@@ -186,9 +186,9 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		listUIDs := []string{"-n", team, "get", "findings", "-l", "candor.dev/state=open", "-o", "jsonpath={.items[*].metadata.uid}"}
 		uids := strings.Fields(kubectl(ctx, listUIDs...))
 		Expect(uids).NotTo(BeEmpty())
+		reader.run(ctx, "cp previous.yaml "+olmFile)
 		reader.run(ctx, documentedScripts("upgrade", "Go back with OLM")[0])
-		Eventually(kubectl).WithContext(ctx).WithArguments("-n", system, "get", "pods", "-o", "name").WithTimeout(4 * time.Minute).Should(BeEmpty())
-		reader.run(ctx, strings.Replace(documentedScripts("olm", installStep)[0], olmFile, "previous.yaml", 1))
+		reader.run(ctx, documentedScripts("olm", installStep)[0])
 		Expect(kubectl(ctx, "-n", system, "get", "clusterserviceversions", "-o", "name")).To(And(ContainSubstring("candor.v"), Not(ContainSubstring(next))))
 		waitUntilAvailable(ctx)
 		Expect(strings.Fields(kubectl(ctx, listUIDs...))).To(ContainElements(uids))

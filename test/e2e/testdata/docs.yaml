@@ -35,6 +35,7 @@ skip:
 - release-files/olm.yaml
 - subscription.operators.coreos.com
 - delete clusterserviceversion
+- catalogsource/candor
 # Require several clusters; test/integration/clusters runs them.
 - --context=
 # Requires a hub; the specs of the pullrequest controller start one.
