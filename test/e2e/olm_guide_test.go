@@ -196,7 +196,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		By("creating a Pipeline, whose controller is disabled") // last, because it makes the check fail
 		kubectl(ctx, "-n", team, "apply", "-f", "config/samples/fleetmanagement_v1alpha1_pipeline.yaml")
 		Eventually(kubectl).WithContext(ctx).WithArguments("-n", team, "get", "fmp", "-o", "jsonpath={.items[*].status.conditions[*].reason}").
-			Should(Equal("ControllerDisabled"))
+			WithTimeout(4 * time.Minute).Should(Equal("ControllerDisabled")) // OLM has deleted the previous manager's permission to release its lease
 	})
 
 	It("also works in a namespace that already has an OperatorGroup", func(ctx SpecContext) {
