@@ -100,7 +100,8 @@ func (e *Export) describeOutages(x *index) []string {
 	var outages []candorv1alpha1.TimeSpan
 	longest := 0
 	for _, p := range x.Policies.All() {
-		outages, longest = append(outages, p.Status.Outages...), max(longest, len(p.Status.Outages))
+		outages = append(outages, p.Status.Outages...)
+		longest = max(longest, len(p.Status.Outages))
 	}
 	outages = slices.DeleteFunc(outages, func(s candorv1alpha1.TimeSpan) bool { return !e.overlaps(s) })
 
