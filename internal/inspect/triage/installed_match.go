@@ -20,6 +20,8 @@ type wantedPackage struct {
 	ecosystem     findings.Ecosystem
 	// isPart is true if the name can be any part of a package's name.
 	isPart bool
+	// isTarball is true if the name is from a file of npm, which omits the scope or joins it to the name with a dash.
+	isTarball bool
 	// others holds the entry's other words, which must be in the package's name or in its container's.
 	others []string
 }
@@ -48,6 +50,9 @@ func (q *PackageQuery) index(w *wantedPackage) {
 	}
 	if w.isGoRelease() {
 		keys = append(keys, goLibrary)
+	}
+	if w.isTarball { // only the last word is sure to follow the scope
+		keys = []string{w.name[strings.LastIndexByte(w.name, '-')+1:]}
 	}
 	if w.name == suppression.AnyName {
 		keys = []string{""}
@@ -92,6 +97,8 @@ func (w *wantedPackage) names(p *listedPackage) bool {
 	case isKnown && w.ecosystem != p.ecosystem:
 		return false
 	case w.name == suppression.AnyName:
+		return true
+	case w.isTarball && strings.HasPrefix(name, "@") && (w.name == path.Base(name) || w.name == strings.Replace(name[1:], "/", "-", 1)):
 		return true
 	case name == goLibrary && w.isGoRelease():
 		return true
@@ -152,7 +159,8 @@ func containsWord(name, word string) bool {
 
 // hasVersionOf reports whether a package or its source package has w's version. A package without a version can have any.
 func (w *wantedPackage) hasVersionOf(p *listedPackage) bool {
-	return p.version == "" || startsWithVersion(p.version, w.version) || startsWithVersion(p.sourceVersion, w.version)
+	return p.version == "" || startsWithVersion(p.version, w.version) || startsWithVersion(p.sourceVersion, w.version) ||
+		(!p.ecosystem.IsOS() && isInShortRange(p.version, w.version))
 }
 
 // describes reports whether the entry's other words match a package or the container that has it.

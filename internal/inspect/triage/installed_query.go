@@ -46,7 +46,9 @@ var (
 	rangeInWord = regexp.MustCompile(`[<>^*≤≥]|[!~]=|(^|[@:=])~|\d\.x(\W|$)|\d\+$|\d\.\.`)
 	// malwareID matches the IDs of the OpenSSF's list of malicious packages, which no scanner's report has.
 	malwareID = regexp.MustCompile(`^mal-\d{4}-\d+$`)
-	listFile  = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
+	// nickname matches the best-known names of vulnerabilities and attacks, which otherwise look like those of packages.
+	nickname = regexp.MustCompile(`^([a-z]+[24]shell|shellshock|heartbleed|regresshion|ingressnightmare|sha[i1]-hulud|s1ngularity)$`)
+	listFile = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
 )
 
 // ParsePackageQuery returns an error for any text that it does not understand, because a name that nothing has would read as an all-clear.
@@ -133,6 +135,11 @@ func splitWords(item string) (*packageEntry, error) {
 		switch {
 		case isWholeID(typed), embeddedID.MatchString(typed), malwareID.MatchString(typed):
 			return nil, fmt.Errorf("%s is not a package: specify the package that its advisory names, or remove --installed", findings.NormalizeID(typed))
+		case nickname.MatchString(typed):
+			return nil, fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
+				"another ecosystem before it", typed)
+		case strings.HasPrefix(typed, "@") && strings.HasSuffix(typed, "/*"): // a whole scope of npm
+			e.names = append(e.names, strings.TrimSuffix(typed, "*"))
 		case rangeInWord.MatchString(packageURLParts.ReplaceAllString(field, "")):
 			return nil, newRangeError(field)
 		case versionWord.MatchString(strings.TrimLeft(typed, "@=")):
@@ -145,7 +152,7 @@ func splitWords(item string) (*packageEntry, error) {
 }
 
 func newRangeError(text string) error {
-	return fmt.Errorf("%q is not a package or a version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", text)
+	return fmt.Errorf("%q is a range or an invalid version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", text)
 }
 
 func (e *packageEntry) hasVersion() bool {

@@ -24,6 +24,11 @@ var (
 	pinnedPackage = regexp.MustCompile(`^([^=]+?)(@|=+)((?:v|go)?\d[^@]*)$`)
 	// versionInName matches the version after the name in that of a file or an RPM, as in log4j-core-2.14.1.jar and openssl-1:3.0.7-27.el9.
 	versionInName = regexp.MustCompile(`^[-_]((?:\d+:)?v?(?:\d+(?:\.\d+)+(?:-r?\d+)?|\d+-r?\d+|\d{4,}))`)
+	// joinedVersion matches a name that has lost the sign before its version, as chalk5.6.1 has.
+	joinedVersion = regexp.MustCompile(`^(.*[a-z])(\d+(?:\.\d+)+)$`)
+	// shortRange matches 1.82.7-8, which is a range in an advisory about a library, and a revision in a distribution.
+	shortRange = regexp.MustCompile(`^v?((?:\d+\.)+)(\d+)-(\d+)$`)
+	mavenType  = regexp.MustCompile(`^(jar|war|ear|aar|pom|bundle)$`)
 	// epochInName matches the start of an RPM's name if its colon belongs to the version.
 	epochInName = regexp.MustCompile(`^[^:/]+-\d{1,2}:\d[^:]*-\d[^:]*$`)
 	mavenGroup  = regexp.MustCompile(`^\w+\.[\w.-]+$`)
@@ -57,7 +62,9 @@ func readPackage(typed string, furtherVersions []string, isList bool) ([]wantedP
 	switch {
 	case w.version != "":
 	case len(furtherVersions) == 0:
-		readings = readVersionsInName(w)
+		if readings, err = readVersionsInName(w); err != nil {
+			return nil, err
+		}
 		w.isPart = !isList && w.ecosystem == findings.EcosystemUnknown
 	case fullVersionInName.MatchString(w.name), isoDate.MatchString(furtherVersions[0]): // a date is more often another column
 		return nil, fmt.Errorf("%q has no clear version: put @ before the first one, as in xz@5.6.0,5.6.1", typed+" "+furtherVersions[0])
@@ -66,7 +73,9 @@ func readPackage(typed string, furtherVersions []string, isList bool) ([]wantedP
 		w.name, w.isPart = scope+"/", true
 	}
 	if epochInName.MatchString(typed) { // it can also be NAME:VERSION, as in gcc-12:12.2.0-14
-		readings = readVersionsInName(wantedPackage{name: typed})
+		if readings, err = readVersionsInName(wantedPackage{name: typed}); err != nil {
+			return nil, err
+		}
 	}
 
 	versions := furtherVersions
@@ -136,6 +145,9 @@ func splitCoordinates(typed string) (name, version string) {
 		}
 
 		name = strings.Join(parts[:min(i, 2)], ":")
+		if mavenType.MatchString(parts[1]) { // the group is omitted
+			name = parts[0]
+		}
 		if rest := strings.Join(parts[i:], ":"); validVersion.MatchString(rest) { // it can have an epoch
 			return name, rest
 		}
@@ -147,19 +159,29 @@ func splitCoordinates(typed string) (name, version string) {
 }
 
 // readVersionsInName returns a reading for each place where the name of a file can end. The name can also be whole, as libsoup-3.0-0 is.
-func readVersionsInName(w wantedPackage) []wantedPackage {
+func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 	file := w.name
 	if !strings.HasPrefix(file, "@") { // an npm scope is not a directory
 		file = file[strings.LastIndexByte(file, '/')+1:]
 	}
 
 	var readings []wantedPackage
-	for end := 1; end < len(file); end++ {
-		if parts := versionInName.FindStringSubmatch(file[end:]); parts != nil {
-			readings = append(readings, wantedPackage{name: file[:end], version: parts[1], ecosystem: w.ecosystem})
-		}
+	if parts := joinedVersion.FindStringSubmatch(file); parts != nil {
+		readings = append(readings, wantedPackage{name: parts[1], version: parts[2], ecosystem: w.ecosystem})
 	}
-	return readings
+	for end := 1; end < len(file); end++ {
+		parts := versionInName.FindStringSubmatch(file[end:])
+		if parts == nil {
+			continue
+		}
+		if rest := file[end+1:]; isRange(rest) && !w.ecosystem.IsOS() {
+			return nil, newRevisionError(rest)
+		}
+
+		reading := wantedPackage{name: file[:end], version: parts[1], ecosystem: w.ecosystem, isTarball: strings.HasSuffix(file, ".tgz")}
+		readings = append(readings, reading)
+	}
+	return readings, nil
 }
 
 // readVersion returns the start of the versions that a word stands for.
@@ -171,12 +193,26 @@ func readVersion(typed string, ecosystem findings.Ecosystem) (string, error) {
 	case !validVersion.MatchString(version):
 		return "", newRangeError(version)
 	case isRange(version) && !ecosystem.IsOS():
-		return "", fmt.Errorf("%w. If it has a distribution's revision, put deb: or rpm: before the name", newRangeError(version))
+		return "", newRevisionError(version)
 	case strings.HasPrefix(typed, "==") && shortVersion.MatchString(version): // for pip, ==6.0 excludes 6.0.1
 		return version + ".0", nil
 	default:
 		return version, nil
 	}
+}
+
+func newRevisionError(version string) error {
+	return fmt.Errorf("%w. If it has a distribution's revision, put deb: or rpm: before the name", newRangeError(version))
+}
+
+// isInShortRange reports whether 1.82.8 is in 1.82.7-8.
+func isInShortRange(version, wanted string) bool {
+	parts := shortRange.FindStringSubmatch(wanted)
+	if parts == nil {
+		return false
+	}
+	numbers := splitNumbers(trimVersionPrefix(version))
+	return slices.Compare(splitNumbers(parts[1]+parts[2]), numbers) <= 0 && slices.Compare(numbers, splitNumbers(parts[1]+parts[3])) <= 0
 }
 
 // isRange distinguishes 1.2.3-1.2.4 from a version with a revision, which is lower or shorter than the version.

@@ -90,6 +90,13 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 		"typing-extensions":       {"typing_extensions"},
 		"golang.org/x/net@0.17.0": {"golang.org/x/net"}, "x/net@v0.18.0": nil,
 
+		"log4j-core:jar:2.14.1": {log4j}, "log4j-core:jar:2.14.1:compile": {log4j}, "log4j-core:jar:2.17.0": nil,
+		"ctrl-tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "aws-sdk-8.17.0.tgz": {"aws-sdk"},
+		"ctrl-tinycolor-4.1.0.tgz": nil, "other-tinycolor-4.1.1.tgz": nil, "ws8.17.0": {"ws"}, "ws8.16.0": nil,
+
+		// A library has no revisions, so the last number ends a range.
+		"log4j-core==2.14.0-1": {log4j}, "log4j-core 2.14.0-3": {log4j}, "log4j-core@2.14.2-3": nil, "log4j-core@2.13.0-3": nil,
+
 		// A package without a version can have any.
 		"example.com/gateway@1.4.0": {"example.com/gateway"}, "gateway 1.4": {"example.com/gateway"}, "example.com/yaml@1.0.0": {"./forks/yaml"},
 
@@ -111,7 +118,7 @@ func TestAListFindsExactlyItsNamesAndScopes(t *testing.T) {
 	}
 
 	for line, want := range map[string]string{
-		"@ctrl": "@ctrl/tinycolor", "@ctrl/": "@ctrl/tinycolor", "@ctrl 4.1.1": "@ctrl/tinycolor", "@ctrl/tinycolor-4.1.1": "@ctrl/tinycolor",
+		"@ctrl": "@ctrl/tinycolor", "@ctrl/": "@ctrl/tinycolor", "@ctrl/*": "@ctrl/tinycolor", "@ctrl 4.1.1": "@ctrl/tinycolor", "@ctrl/tinycolor-4.1.1": "@ctrl/tinycolor",
 		"package-versions": "package-versions", "package_name,version\ntinycolor": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
 	} {
 		t.Run(line, func(t *testing.T) {
@@ -140,6 +147,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 			"xz<5.6.2", "xz >= 5.6", "xz!=5.6.0", "xz~=5.6", "ws@^8.1", "ws@~8.1", "ws:~8.1", "xz@5.6.x", "xz@5.6.*", "xz 5.6+", "pkg:npm/ws@^8.1",
 			"pkg:npm/ws@8.x", "pkg:npm/ws@latest", "xz 5.6.0–5.6.1", "xz@5.6.0-5.6.1", "xz 5.4-5.6", "xz 5.6.0 - 5.6.1", "xz 5.6.0 to 5.6.1",
 			"xz before 5.6.2", "xz 5.6.0 and later", "xz 5.6.0/5.6.1", "xz 5.6.0..5.6.1", "log4j [2.0,2.15)", "log4j (,2.15]", "log4j:2.0-2.14.1",
+			"xz-5.6.0-5.6.1",
 		},
 		"NAME@VERSION":  {"c(@1", "ws@latest", "ws:latest", "ws@", "ws@a@1", "https://example.com/list", "-", "ws…", "#", "a:b:c", `{"name":"ws"}`},
 		"with a comma":  {"xz@5.6.0 xz@5.6.1", "ws==1 xz==2", "Affected packages\nws@8.17.0"},
@@ -148,6 +156,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 		"one package":   {"package-json, all versions\nws"},
 		"not a package": {"xz[5.6.0]"},
 		"several names": {"npm,ws,8.17.0"},
+		"its advisory":  {"Log4Shell", "Shai-Hulud"},
 		"use -f":        {"packages.txt"},
 		"line 3: ":      {"# list\nws@8.17.0\nxz<5.6.2"},
 	} {
@@ -157,7 +166,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 	}
 	for _, text := range []string{
 		"libssl3@3.0.11-1~deb12u1", "pkg:deb/debian/xz@5.6.0?arch=amd64", "7zip", "libstdc++6", "bzip2@1.0.8-1.1", "rpm:libz1@1.2.11-3.21.1",
-		"python-3.11 3.11.2", "re2@2023-03-01",
+		"python-3.11 3.11.2", "re2@2023-03-01", "npm:heartbleed", "rpm:libz1-1.2.11-3.21.1",
 	} {
 		NewWithT(t).Expect(ParsePackageQuery(text)).Error().NotTo(HaveOccurred(), text)
 	}
