@@ -279,7 +279,7 @@ type Candidate struct {
 	// +optional
 	BeyondScope bool `json:"beyondScope,omitempty"`
 
-	// source is the HTTPS address of the source code, as the image or the chart states it. Candor does not verify it.
+	// source is the unverified address of the source code that the image or chart states. It ends with #TAG if that is the stated version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Source string `json:"source,omitempty"`

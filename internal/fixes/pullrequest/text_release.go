@@ -18,7 +18,7 @@ func writeRelease(b *strings.Builder, u *candorv1alpha1.ImageUpdate) {
 	fmt.Fprintf(b, "- Update type: %s\n", strings.ToLower(string(imageupdate.TypeOf(u, offer))))
 
 	source := imageupdate.ParseSource(offer.Source)
-	mayBeOfBase := offer.Chart == nil && !imageupdate.IsSourceOf(u.Spec.Image.Repository, source)
+	mayBeOfBase := offer.Chart == nil && !imageupdate.IsSourceOf(u.Spec.Image.Repository, offer.Tag, offer.Source)
 	if source == "" || mayBeOfBase {
 		return
 	}

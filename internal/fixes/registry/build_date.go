@@ -20,6 +20,7 @@ const (
 	createdAnnotation  = "org.opencontainers.image.created"
 	revisionAnnotation = "org.opencontainers.image.revision"
 	sourceAnnotation   = "org.opencontainers.image.source"
+	versionAnnotation  = "org.opencontainers.image.version"
 	// maxSource limits the memory of a cached image.
 	maxSource = 512
 	// maxRevision is the length of the longest ID of a Git commit.
@@ -97,9 +98,10 @@ func readRevision(annotations map[string]string) string {
 	return ""
 }
 
-func readSource(annotations map[string]string) string {
-	if source := annotations[sourceAnnotation]; len(source) <= maxSource {
-		return source
+func readSource(annotations map[string]string) Source {
+	source := Source{Address: annotations[sourceAnnotation], Version: annotations[versionAnnotation]}
+	if source.Address == "" || len(source.Address)+len(source.Version) > maxSource {
+		return Source{}
 	}
-	return ""
+	return source
 }

@@ -130,8 +130,13 @@ type Image struct {
 	Created time.Time
 	// Revision is the commit that the image claims to be built from, or empty. It is untrusted.
 	Revision string
-	// Source is the address of the source code that the image states, or empty. It is untrusted.
-	Source string
+	// Source is zero if the image states no address. It is untrusted.
+	Source Source
+}
+
+// Source is the address of an image's source code, with the version that the same labels or annotations state.
+type Source struct {
+	Address, Version string
 }
 
 // ListPlatforms returns the Platforms of ReadImage.

@@ -374,7 +374,7 @@ func TestAnImageStatesItsBuildDate(t *testing.T) {
 		g := NewWithT(t)
 		server, c, _ := setUp(t)
 		pushed, err := server.Push("web", "1.0.1", registryserver.Image{
-			Architectures: test.architectures, Created: created, Revision: "0b1c", Source: "https://example.com/web",
+			Architectures: test.architectures, Created: created, Revision: "0b1c", Source: "https://example.com/web", Version: "1.0.1",
 		})
 		g.Expect(err).NotTo(HaveOccurred())
 		server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
@@ -391,7 +391,7 @@ func TestAnImageStatesItsBuildDate(t *testing.T) {
 		g.Expect(image.Created).To(BeTemporally("==", test.want), name)
 		if test.blobStatus == 0 {
 			g.Expect(image.Revision).To(Equal("0b1c"), name)
-			g.Expect(image.Source).To(Equal("https://example.com/web"), name)
+			g.Expect(image.Source).To(Equal(Source{Address: "https://example.com/web", Version: "1.0.1"}), name)
 		}
 		g.Expect(image.Platforms.Has("linux/amd64")).To(Equal(!test.fails), name)
 	}

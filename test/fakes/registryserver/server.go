@@ -39,8 +39,8 @@ type Image struct {
 	Architectures []string
 	// Created is the build date in the image's configuration. If it is zero, the image states no credible date.
 	Created time.Time
-	// Revision and Source are the commit and the repository in the image's labels.
-	Revision, Source string
+	// Revision, Source and Version are the commit, the repository and the version in the image's labels.
+	Revision, Source, Version string
 	// IsBroken makes the scan fail, which leaves no report.
 	IsBroken bool
 }
@@ -209,7 +209,10 @@ func (s *Server) Push(repository, tag string, image Image) (candorv1alpha1.Artif
 		config := &v1.ConfigFile{OS: "linux", Architecture: architecture, Author: serial, RootFS: v1.RootFS{Type: "layers"}}
 		config.Created.Time = image.Created
 		if image.Revision != "" || image.Source != "" {
-			config.Config.Labels = map[string]string{"org.opencontainers.image.revision": image.Revision, "org.opencontainers.image.source": image.Source}
+			config.Config.Labels = map[string]string{
+				"org.opencontainers.image.revision": image.Revision, "org.opencontainers.image.source": image.Source,
+				"org.opencontainers.image.version": image.Version,
+			}
 		}
 		single, err := mutate.ConfigFile(empty.Image, config)
 		if err != nil {

@@ -97,7 +97,8 @@ func (in inspector) inspect(
 			}
 		}
 		if c.Chart == nil {
-			c.Source = imageupdate.ParseSource(read[changes[0].To].Source)
+			stated := read[changes[0].To].Source
+			c.Source = imageupdate.ParseImageSource(stated.Address, stated.Version, c.Tag)
 		}
 		c.BuildDates = imageupdate.NewBuildDates(dates, in.clock.Now())
 		u.Status.Candidates[i] = in.platforms.Check(c, platforms)
