@@ -62,7 +62,7 @@ func (r reason) needsSink() bool {
 func (r *recipient) describe(v verdict, f *candorv1alpha1.Finding) string {
 	switch v.reason {
 	case otherOwner:
-		return `The sink does not select the Finding's owner. Check the sink's "owners", "unowned" and "otherOwners" fields.`
+		return "The sink does not select the Finding's owner."
 	case otherProvider:
 		return fmt.Sprintf("%s %s does not select the %s provider.", cmp.Or(r.Policy.Kind, "SignalPolicy"), r.Policy.Name, f.Spec.Source.Provider)
 	case notManaged:

@@ -148,8 +148,13 @@ var receiptRows = map[notify.Receipt]struct{ result, reason string }{
 // notifiedSteps reads no log of messages. DescribeDelivery applies the notifier's rules to the Finding and to the sink's recorded status.
 func (h *History) notifiedSteps(now time.Time) []WhyRow {
 	var steps []WhyRow
+	hasOtherSinks := false
 	for i := range h.Policies {
 		for _, sink := range notify.SinksOf(&h.Policies[i]) {
+			if !notify.SelectsOwner(&h.Policies[i], &sink, h.Finding.Owner()) { // another team's sink
+				hasOtherSinks = true
+				continue
+			}
 			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding, now)
 			result := no
 			if isNotified {
@@ -173,6 +178,8 @@ func (h *History) notifiedSteps(now time.Time) []WhyRow {
 	switch {
 	case len(steps) > 0:
 		return steps
+	case hasOtherSinks:
+		return []WhyRow{{"Notified", no, `No sink selects the Finding's owner. Check the sinks' "owners", "unowned" and "otherOwners" fields.`}}
 	case len(h.Policies) == 0 && h.LacksPolicies:
 		return []WhyRow{{"Notified", unknown, "The policies for this namespace could not be read."}}
 	case len(h.Policies) == 0:

@@ -6,6 +6,7 @@ package triage
 import (
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -214,4 +215,17 @@ func TestANotificationNamesItsClusterPolicyAndTheRefusedRecipients(t *testing.T)
 func TestAnotherScannersFindingIsNoSuccessor(t *testing.T) {
 	h := History{Finding: webFinding(withSpec("observed: Replaced")), Others: []candorv1alpha1.Finding{*webFinding(fromProvider("rhacs"))}}
 	NewWithT(t).Expect(h.replacedStep().Reason).To(ContainSubstring("kubectl get findings"))
+}
+
+func TestOtherTeamsSinksAreMentionedOnlyIfNoSinkSelectsTheOwner(t *testing.T) {
+	g := NewWithT(t)
+	h := History{Finding: &candorv1alpha1.Finding{}, Policies: make([]candorv1alpha1.SignalPolicy, 1)}
+	h.Policies[0].Name = "default"
+	h.Policies[0].Spec.Sinks = []candorv1alpha1.Sink{{Name: "payments", Owners: []string{"payments"}}, {Name: "web", Owners: []string{"web"}}}
+
+	h.Finding.Labels = map[string]string{candorv1alpha1.LabelOwner: "web"}
+	g.Expect(h.notifiedSteps(time.Time{})).To(ConsistOf(HaveField("Reason", HavePrefix("default/web: "))))
+
+	h.Finding.Labels[candorv1alpha1.LabelOwner] = "search"
+	g.Expect(h.notifiedSteps(time.Time{})).To(ConsistOf(HaveField("Reason", HavePrefix("No sink selects the Finding's owner."))))
 }
