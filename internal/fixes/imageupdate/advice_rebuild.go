@@ -91,9 +91,6 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 	case needs.EndOfLifeOS != "":
 		advice = newAdvice(candorv1alpha1.AdviceChangeBaseImage, "%s a supported base image, because %s has reached its end of life. %s",
 			step, needs.EndOfLifeOS, note)
-	case slices.ContainsFunc(upgrades, isSystemUpgrade): // a report does not show whether the base image or the build installs them
-		advice = newAdvice(candorv1alpha1.AdviceRebuild,
-			"%s %s. For system packages, use a newer base image, or upgrade them in a build without the cache. %s", step, needs, note)
 	default:
 		advice = newAdvice(candorv1alpha1.AdviceRebuild, "%s %s. %s", step, needs, note)
 	}
@@ -105,8 +102,7 @@ func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) 
 	return advice
 }
 
-// describeAlternative returns one sentence about the other way to a fixed image, or an empty string. It names the publisher only if no
-// newer tag can exist that Candor has missed.
+// describeAlternative returns one sentence about a newer image that Candor has rejected or may have missed, or an empty string.
 func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 	rejected := cmp.Or(describeRejectedBuild(u, needs), describeRejectedRelease(u))
 
@@ -115,11 +111,8 @@ func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 		return rejected
 	case !IsVersioned(u.Spec.Image.Tag) && !slices.Contains(newestTags, u.Spec.Image.Tag):
 		return "If you do not build the image, look for a newer tag, because Candor can order only tags that are versions."
-	case hasPartialList(u):
-		// The list may lack a newer tag, and withCacheHint adds the remedy for that.
-		return ""
 	default:
-		return "If you do not build the image, ask its publisher for a new build."
+		return ""
 	}
 }
 
@@ -176,5 +169,5 @@ func adviseAwaitFix(entries []findings.Entry) *candorv1alpha1.Advice {
 		}
 	}
 	return newAdvice(candorv1alpha1.AdviceAwaitFix,
-		"Create a Suppression until there is a fix, or remove the packages if you do not need them. No fix exists yet for %s.", nameFirst(packages))
+		"No fix exists yet for %s. Candor names the next step once a scan reports one.", nameFirst(packages))
 }

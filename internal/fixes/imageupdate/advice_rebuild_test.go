@@ -81,7 +81,7 @@ func TestAdviceWithoutAnOfferNamesWhatTheImageNeeds(t *testing.T) {
 
 func TestARebuildIsTheAdviceUnlessACandidateShowsAnotherStep(t *testing.T) {
 	const rejected, later = "candidates: [{verdict: Rejected, companions: [{}], ", "{tag: 1.1.0, beyondScope: true, "
-	rebuild := HaveSuffix("ask its publisher for a new build.")
+	rebuild := Equal("Rebuild the image with zlib 1.0-2.")
 	checkStatuses(t, func(u *candorv1alpha1.ImageUpdate) string { return adviseAfterSearch(u).Message }, []example{
 		{ContainSubstring("together with worker"), hasWorker + rejected + "}]"},
 		{rebuild, hasWorker + rejected + "removed: {}}]"},
@@ -95,7 +95,7 @@ func TestARebuildIsTheAdviceUnlessACandidateShowsAnotherStep(t *testing.T) {
 	})
 }
 
-func TestOnlyAWholeListOfOrderedTagsLeadsToThePublisher(t *testing.T) {
+func TestTheAdviceSaysWhyANewerTagCanHaveBeenMissed(t *testing.T) {
 	const cache, later = "registryCheck: {partialList: true", "}, candidates: [{tag: 1.1.0, beyondScope: true, "
 	mirrors, unordered := ContainSubstring("--registry-mirrors"), ContainSubstring("can order only tags that are versions")
 
@@ -113,12 +113,12 @@ func TestOnlyAWholeListOfOrderedTagsLeadsToThePublisher(t *testing.T) {
 	} {
 		u := updateWith(test.status)
 		u.Spec.Image.Tag = test.tag
-		NewWithT(t).Expect(adviseAfterSearch(u).Message).To(And(test.want, Not(ContainSubstring("publisher"))), "%s %s", test.tag, test.status)
+		NewWithT(t).Expect(adviseAfterSearch(u).Message).To(test.want, "%s %s", test.tag, test.status)
 	}
 }
 
 func TestNoTagIsNewerThanLatest(t *testing.T) {
-	NewWithT(t).Expect(adviseAfterSearch(runningTag("latest")).Message).To(HaveSuffix("ask its publisher for a new build."))
+	NewWithT(t).Expect(adviseAfterSearch(runningTag("latest")).Message).To(Equal("Rebuild the image with zlib 1.0-2."))
 }
 
 func TestWithoutAFixedPackageAnUnscannedTagIsNotWorthTrying(t *testing.T) {

@@ -132,6 +132,9 @@ func stepOfCondition(state State, c metav1.Condition) Step {
 func stepOfAdvice(advice *candorv1alpha1.Advice) Step {
 	step := newStep(NeedsPerson, string(advice.Action), quote(advice.Message))
 	step.advice = advice.Action
+	if advice.Action == candorv1alpha1.AdviceAwaitFix {
+		step.State = Waiting
+	}
 	return step
 }
 

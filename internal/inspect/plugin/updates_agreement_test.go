@@ -82,7 +82,7 @@ func listStepCases() []stepCase {
 	each(advice, nextstep.NeedsPerson, "Rebuild ChangeBaseImage DeployBuild ChangeTag ChangeRelease ChangeResource UpdateInstallation UpdateAddOn")
 	advice = "advice: {action: $, message: " + storedRemedy + "}, "
 	each(advice+withCondition("Ready", "False", "Scanning"), nextstep.NeedsPerson, "ApproveInstallPlan UpdateOperator")
-	each(advice+withCondition("Ready", "True", "NoCandidates"), nextstep.NeedsPerson, "AwaitFix")
+	each(advice+withCondition("Ready", "True", "NoCandidates"), nextstep.Waiting, "AwaitFix")
 	each(withProposal+advice+withCondition("PullRequest", "False", "OriginNotFound"), nextstep.NeedsPerson, "Restart")
 
 	git := withProposal + withCondition("PullRequest", "False", "$")
