@@ -40,7 +40,9 @@ list_sources() {
   # Pages link to other files, whose content does not matter.
   site) list_files .ci Makefile hack/site hack/relocate.sh "${documentation[@]}" && list_files . | cut -f 2 ;;
   test-long | test-race) list_files_except "${documentation[@]}" test/e2e test/checks && list_named_pages ;;
-  bundle-validate | test-release | olm | scan | upgrade | e2e | trivy | guide) list_files_except "${unit_and_integration_tests[@]}" ;;
+  bundle-validate | test-release) list_files_except "${unit_and_integration_tests[@]}" ;;
+  # These stages follow the guides. The references have no steps.
+  olm | scan | upgrade | e2e | trivy | guide) list_files_except "${unit_and_integration_tests[@]}" docs/reference CONTRIBUTING.md ;;
   argocd) list_files_except "${unit_and_integration_tests[@]}" "${documentation[@]}" ;;
   *) list_files . ;;
   esac

@@ -119,7 +119,7 @@ func (r *reusedTag) listFixedSince(t time.Time) []string {
 	return ids
 }
 
-// The simulation stays within the limits in docs/concepts/findings.md: no build brings an ID back, and the scanner misses entries only
+// The simulation stays within the documented limits of Findings: no build brings an ID back, and the scanner misses entries only
 // in an image that it has scanned before.
 func TestNoIDIsFixedWhileItRunsUnderAReusedTag(t *testing.T) {
 	mixed := [3]string{"-amd64", "-amd64", "-arm64"}

@@ -100,6 +100,7 @@ func TestAChangeRepeatsTheStagesThatCanReadIt(t *testing.T) {
 		{"git checkout --quiet internal", ""},
 		{"echo >>internal/app/app_test.go", "vet lint verify test test-checks test-long test-openapi test-race"},
 		{"echo >>docs/install.md", "lint site verify bundle-validate test test-checks test-release e2e trivy guide"},
+		{"mkdir docs/reference && touch docs/reference/figures.md", "lint site verify bundle-validate test test-checks test-release"},
 		{"echo >>docs/backup.md", "lint site verify bundle-validate test test-checks test-long test-release test-race e2e trivy guide"},
 	} {
 		c.Expect(c.stagesOf(step.change+" && .ci/full")).To(Equal(step.stages), step.change)

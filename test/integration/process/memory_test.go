@@ -157,7 +157,7 @@ func createLargeAnnotations(ctx context.Context, g *WithT, c client.Client) {
 	})
 }
 
-// createLargePipelines creates as many maximum-size Pipelines as the quota in docs/operations/hardening.md allows.
+// createLargePipelines creates as many maximum-size Pipelines as the quota in the guide to hardening allows.
 func createLargePipelines(ctx context.Context, g *WithT, c client.Client) {
 	inParallel(g, 50, func(i int) error {
 		return c.Create(ctx, &fleetmanagementv1alpha1.Pipeline{
