@@ -32,7 +32,7 @@ import (
 // hubRole returns the Role from the guide.
 func hubRole() *rbacv1.Role {
 	GinkgoHelper()
-	guide, err := os.ReadFile("../../../docs/guides/findings/pull-requests.md")
+	guide, err := os.ReadFile("../../../docs/guides/findings/argocd-hub.md")
 	Expect(err).NotTo(HaveOccurred())
 	role := &rbacv1.Role{}
 	Expect(yaml.UnmarshalStrict(regexp.MustCompile(" +apiVersion: rbac[^`]+").Find(guide), role)).To(Succeed())
