@@ -94,7 +94,8 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 			g.Expect(changes).To(BeEmpty(), "%s removes or changes fields of %s %s, which %s created", file, e.object.GetKind(), e.object.GetName(), e.page)
 		}
 	}
-	NewWithT(t).Expect(applied).To(And(HaveKey("docs/get-started/findings.md"), HaveKey("docs/operations/openshift.md")), "pages with examples")
+	NewWithT(t).Expect(applied).To(And(HaveKey("docs/get-started/findings.md"), HaveKey("docs/operations/openshift-alertmanager.md")),
+		"pages with examples")
 }
 
 // By default, Candor limits response length with max_completion_tokens, which Ollama ignores.

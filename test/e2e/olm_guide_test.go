@@ -61,10 +61,12 @@ func (r *guideReader) write(file, content string) {
 	Expect(os.WriteFile(filepath.Join(r.directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
 }
 
+// build takes step 1. It keeps the plugin out of the user's GOPATH; docs_test.go runs the command that installs it.
 func (r *guideReader) build(ctx context.Context) {
 	GinkgoHelper()
+	installPlugin(ctx)
 	for _, script := range documentedScripts("olm", "1. Build and push the images") {
-		r.run(ctx, script)
+		r.run(ctx, withoutCommands(script, []string{"go install"}))
 	}
 }
 
@@ -135,7 +137,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 
 		reader.install(ctx)
 		reader.prepareSetup(ctx, "CVE-2098-1001")
-		reader.followSetup(ctx, deployedImage{namespace: team, betterTag: "1.0.1", git: server, gitHost: gitHost}, slack)
+		reader.followSetup(ctx, stepsOfSetup, deployedImage{namespace: team, betterTag: "1.0.1", git: server, gitHost: gitHost}, slack)
 		Eventually(kubectl).WithContext(ctx).WithTimeout(scanTimeout).WithArguments("-n", team, "get", "findings", "-o",
 			"jsonpath={.items[*].status.deadlines}").ShouldNot(BeEmpty(), "setup.yaml sets deadlines")
 
@@ -187,7 +189,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		uids := strings.Fields(kubectl(ctx, listUIDs...))
 		Expect(uids).NotTo(BeEmpty())
 		reader.run(ctx, "cp previous.yaml "+olmFile)
-		reader.run(ctx, documentedScripts("upgrade", "Go back with OLM")[0])
+		reader.run(ctx, documentedScripts("downgrade", "Go back with OLM")[0])
 		reader.run(ctx, documentedScripts("olm", installStep)[0])
 		Expect(kubectl(ctx, "-n", system, "get", "clusterserviceversions", "-o", "name")).To(And(ContainSubstring("candor.v"), Not(ContainSubstring(next))))
 		waitUntilAvailable(ctx)

@@ -32,7 +32,8 @@ func (r *guideReader) installChart(ctx context.Context) {
 		r.run(ctx, strings.Join(documentedScripts("uninstall", "Uninstall with Helm"), ""))
 	})
 
-	script := withoutCommands(readScripts("get-started/findings", "3. Install Candor")[0], []string{"make kind-load", "go install"})
+	skipped := []string{"make kind-load", "go install", "export PATH"}
+	script := withoutCommands(readScripts("get-started/findings", "3. Install Candor")[0], skipped)
 	separator := strings.LastIndex(image, ":")
 	r.run(ctx, fmt.Sprintf("%s --set image.repository=%s,image.tag=%s", strings.TrimSpace(script), image[:separator], image[separator+1:]))
 }
@@ -81,8 +82,8 @@ var _ = Describe("The tutorial", func() {
 			})
 		}
 		page.follow(ctx, "6. Look at the Findings")
-		reader.followSetup(ctx, deployedImage{namespace: "team-a", betterTag: "1.25.5", git: server, gitHost: gitHost}, slack)
-		page.follow(ctx, "7. Get a message and a pull request")
+		reader.followSetup(ctx, stepsOfTutorial, deployedImage{namespace: "team-a", betterTag: "1.25.5", git: server, gitHost: gitHost}, slack)
+		page.follow(ctx, "7.5. Look at the ImageUpdate")
 		Expect(repository.PullRequests()).To(HaveLen(1))
 		Expect(regexp.MustCompile(`(?m)^[-+] .*`).FindAllString(repository.Diff(1), -1)).To(HaveLen(2), "the changed lines")
 		repository.Merge(1)

@@ -72,12 +72,20 @@ type deployedImage struct {
 	gitHost string
 }
 
-// followSetup takes all steps of docs/get-started/setup.md.
-func (r *guideReader) followSetup(ctx context.Context, app deployedImage, slack fakeFleet) {
+// setupSteps locates the four steps from the first policies to a pull request. Their headings on the page start with prefix.
+type setupSteps struct{ page, prefix string }
+
+var (
+	stepsOfSetup    = setupSteps{page: "get-started/setup"}
+	stepsOfTutorial = setupSteps{page: "get-started/findings", prefix: "7."}
+)
+
+// followSetup takes the four steps with the commands of the given page.
+func (r *guideReader) followSetup(ctx context.Context, steps setupSteps, app deployedImage, slack fakeFleet) {
 	GinkgoHelper()
 	step := func(heading string, count int) []string {
 		GinkgoHelper()
-		blocks := readScripts("get-started/setup", heading)
+		blocks := readScripts(steps.page, steps.prefix+heading)
 		Expect(blocks).To(HaveLen(count), heading)
 		return blocks
 	}
