@@ -1148,9 +1148,9 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     source:
-                      description: source is the HTTPS address of the source code,
-                        as the image or the chart states it. Candor does not verify
-                        it.
+                      description: 'source is the unverified address of the source
+                        code that the image or chart states. It ends with #TAG if
+                        that is the stated version.'
                       maxLength: 256
                       type: string
                     stagingResult:
@@ -2390,8 +2390,9 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: source is the HTTPS address of the source code, as
-                      the image or the chart states it. Candor does not verify it.
+                    description: 'source is the unverified address of the source code
+                      that the image or chart states. It ends with #TAG if that is
+                      the stated version.'
                     maxLength: 256
                     type: string
                   stagingResult:
@@ -4282,8 +4283,9 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: source is the HTTPS address of the source code, as
-                      the image or the chart states it. Candor does not verify it.
+                    description: 'source is the unverified address of the source code
+                      that the image or chart states. It ends with #TAG if that is
+                      the stated version.'
                     maxLength: 256
                     type: string
                   stagingResult:

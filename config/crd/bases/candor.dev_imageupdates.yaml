@@ -1147,9 +1147,9 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     source:
-                      description: source is the HTTPS address of the source code,
-                        as the image or the chart states it. Candor does not verify
-                        it.
+                      description: 'source is the unverified address of the source
+                        code that the image or chart states. It ends with #TAG if
+                        that is the stated version.'
                       maxLength: 256
                       type: string
                     stagingResult:
@@ -2389,8 +2389,9 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: source is the HTTPS address of the source code, as
-                      the image or the chart states it. Candor does not verify it.
+                    description: 'source is the unverified address of the source code
+                      that the image or chart states. It ends with #TAG if that is
+                      the stated version.'
                     maxLength: 256
                     type: string
                   stagingResult:
@@ -4281,8 +4282,9 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: source is the HTTPS address of the source code, as
-                      the image or the chart states it. Candor does not verify it.
+                    description: 'source is the unverified address of the source code
+                      that the image or chart states. It ends with #TAG if that is
+                      the stated version.'
                     maxLength: 256
                     type: string
                   stagingResult:
