@@ -73,54 +73,101 @@ not_in_nav: |
 nav:
 - Home: README.md
 - Get started:
+  - Preview without installing: get-started/preview.md
+  - Install with Helm: operations/install.md
   - Install with OLM: operations/olm.md
-  - Install with Helm, and configure: operations/install.md
   - Get your first pull request: get-started/setup.md
   - Act on a message: get-started/message.md
-  - Preview without installing: get-started/preview.md
   - Tutorial on a test cluster: get-started/findings.md
   - How Candor works: concepts/overview.md
   - Comparison with alternatives: concepts/comparison.md
-- Find and fix:
+- Triage:
   - Findings: concepts/findings.md
-  - Policies: guides/findings/policies.md
-  - kubectl plugin: guides/findings/kubectl-plugin.md
-  - Web page and exports: guides/findings/ui.md
-  - Priorities and deadlines: guides/findings/prioritize.md
+  - Select problems with a policy: guides/findings/policies.md
+  - Set deadlines: guides/findings/deadlines.md
+  - Put exploited vulnerabilities first: guides/findings/prioritize.md
+  - Find what to fix with the kubectl plugin: guides/findings/kubectl-plugin.md
+  - Search the installed packages: guides/findings/installed-packages.md
   - Respond to a new exploit: guides/findings/new-exploit.md
-  - Image and chart updates: guides/findings/image-updates.md
-  - Private registries: guides/findings/private-registries.md
-  - Pull requests: guides/findings/pull-requests.md
-  - Staging first: guides/findings/staging.md
-  - Suppressions: guides/findings/suppress.md
-  - Notifications: guides/findings/notify.md
-  - Owners and tickets: guides/findings/owners.md
-  - LLM explanations: guides/findings/explain.md
-  - Shared page: guides/findings/shared-page.md
-  - Many clusters: guides/findings/clusters.md
+  - Suppress a Finding: guides/findings/suppress.md
+  - Import an ignore file: guides/findings/import-ignore-file.md
+  - Apply an OpenVEX document: guides/findings/vex.md
+  - Explain Findings with an LLM: guides/findings/explain.md
+  - Limit the cost of explanations: guides/findings/llm-budget.md
+- Fix:
+  - Find better images: guides/findings/image-updates.md
+  - Connect Candor to Git: guides/findings/git.md
+  - Review and merge a pull request: guides/findings/pull-requests.md
+  - Update staging first: guides/findings/staging.md
+  - Fix images that you build yourself: guides/findings/own-images.md
+  - Give Candor access to a private registry: guides/findings/private-registries.md
+  - Use a cloud identity for your registry: guides/findings/cloud-identity.md
+  - Enable fixes in one namespace: guides/findings/namespace-fixes.md
+  - Use an Argo CD in another cluster: guides/findings/argocd-hub.md
+- Notify and report:
+  - Send notifications: guides/findings/notify.md
+  - Send notifications by email: guides/findings/notify-email.md
+  - Send alerts to Alertmanager: guides/findings/notify-alertmanager.md
+  - Send events to a webhook: guides/findings/notify-webhook.md
+  - Send each team its Findings: guides/findings/owners.md
+  - Get one alert for many clusters: guides/findings/clusters.md
+  - Browse the Findings on a web page: guides/findings/ui.md
+  - Share the page with your teams: guides/findings/shared-page.md
+  - Export a report for an audit: guides/findings/export.md
+  - Publish Findings to Policy Reporter: guides/findings/policy-reporter.md
 - Scanners:
   - Trivy Operator: guides/findings/trivy.md
-  - Compliance Operator and RHACS: guides/findings/openshift-scanners.md
+  - RHACS: guides/findings/openshift-scanners.md
+  - Compliance Operator: guides/findings/compliance-operator.md
   - Kyverno and other policy engines: guides/findings/openreports.md
-  - Falco and other senders: guides/findings/receive.md
+  - Receive signals: guides/findings/receive.md
+  - Receive events from Falco: guides/findings/falco.md
+  - Enable the receiver with OLM: guides/findings/enable-receiver.md
 - Fleet Management:
   - Tutorial: get-started/fleet-management.md
-  - Pipelines and attributes: guides/fleet/pipelines.md
-  - Import pipelines, and move them to Git: guides/fleet/discovery.md
+  - Import pipelines and collectors: guides/fleet/discovery.md
+  - Move pipelines to Git: guides/fleet/move-to-git.md
+  - Create a pipeline: guides/fleet/pipelines.md
   - Roll out a pipeline change: guides/fleet/rollout.md
-  - Attributes from external sources: guides/fleet/attributes.md
-  - Tenants: guides/fleet/tenancy.md
+  - Make Flux or Argo CD wait for a pipeline: guides/fleet/health-checks.md
+  - Stop a pipeline in an emergency: guides/fleet/stop.md
+  - Rename or move a Pipeline: guides/fleet/rename.md
+  - Set attributes on many collectors: guides/fleet/set-attributes.md
+  - Copy attributes from an inventory: guides/fleet/attributes.md
+  - Manage collectors whose ID changes: guides/fleet/changing-ids.md
+  - Share a stack between teams: guides/fleet/tenancy.md
+  - Let a team set attributes: guides/fleet/team-attributes.md
 - Operations:
   - Troubleshooting: operations/troubleshooting.md
   - Upgrade: operations/upgrade.md
-  - OpenShift's services: operations/openshift.md
-  - Monitoring: operations/monitoring.md
+  - Downgrade: operations/downgrade.md
+  - Install from OpenShift's console: operations/olm-console.md
+  - Install with OLM v1: operations/olm-v1.md
+  - Install in a disconnected cluster: operations/olm-disconnected.md
+  - Use OpenShift's services: operations/openshift.md
+  - Send Findings to OpenShift's Alertmanager: operations/openshift-alertmanager.md
+  - Deploy policies with Argo CD: operations/argocd.md
+  - Monitor Candor: operations/monitoring.md
   - Runbooks: runbooks/README.md
   - Security model: operations/security.md
   - Hardening: operations/hardening.md
+  - Replace the webhook certificate: operations/certificates.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
+  - Migrate from fleet-management-operator: operations/migrate-fleet.md
+  - Migrate from the other Candor: operations/migrate-candor.md
   - Uninstall: operations/uninstall.md
+- Rules:
+  - Findings: reference/findings.md
+  - Candidates and verdicts: reference/image-updates.md
+  - Pull requests: reference/pull-requests.md
+  - Rollouts: reference/rollouts.md
+  - Notifications: reference/notification-rules.md
+  - Scanners and the receiver: reference/scanners.md
+  - Plugin, pages and exports: reference/views.md
+  - Preview: reference/preview.md
+  - Fleet Management: reference/fleet-management.md
+  - Installation: reference/installation.md
 - Reference:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
@@ -131,6 +178,7 @@ nav:
   - Metrics: reference/metrics.md
   - Permissions: reference/rbac.md
   - Figures: reference/figures.md
+  - Tested products and versions: reference/tested.md
 - Project:
   - Changelog: project/changelog.md
   - Security policy: project/security-policy.md

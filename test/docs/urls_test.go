@@ -7,18 +7,16 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 )
 
-// No image, chart or release is published under the address in the sources, so a command that uses one would fail.
+// Nothing is published under the address in the sources, so a command that uses it would fail.
 func TestNoExampleNeedsAnUnpublishedAddress(t *testing.T) {
-	const clone = "git clone --depth 1 https://github.com/candor-dev/candor\n"
 	for _, file := range pagesInOrder(t) {
 		for _, block := range readCodeBlocks(t, file) {
-			NewWithT(t).Expect(strings.ReplaceAll(block, clone, "")).NotTo(ContainSubstring("/candor-dev/"), file)
+			NewWithT(t).Expect(block).NotTo(ContainSubstring("/candor-dev/"), file)
 		}
 	}
 }

@@ -11,7 +11,10 @@ excludedPages:
 - docs/get-started/setup.md    # olm_guide_test.go and scan_tutorial_test.go
 - docs/operations/backup.md    # backup_test.go and test/integration/fixes
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
-- docs/guides/findings/openshift-scanners.md # requires other products; test/docs applies the manifests
+- docs/guides/findings/openshift-scanners.md # requires another product; test/docs applies the manifests
+- docs/guides/findings/compliance-operator.md # requires another product; test/docs applies the manifest
+- docs/operations/olm-v1.md    # requires OLM v1
+- docs/operations/downgrade.md # olm_guide_test.go
 
 # Commands that contain any of these strings are not run.
 skip:
@@ -155,6 +158,8 @@ pages:
   after: kubectl delete cronjob mesh-proxy -n default
 
 - files: docs/guides/findings/openreports.md
+
+- files: docs/guides/findings/policy-reporter.md
   replace:
     kubectl get reports: eventually kubectl get reports
 
@@ -167,9 +172,14 @@ pages:
   before:
     create secret generic signals: allow_secret team-a signals
     kubectl get validatingwebhookconfiguration: wait_for_rollout
-    kubectl create secret tls: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=signals -keyout tls.key -out tls.crt
   replace:
     curl: output_contains created curl --retry 5 --retry-connrefused
+
+- files: docs/guides/findings/falco.md
+
+- files: docs/guides/findings/enable-receiver.md
+  before:
+    kubectl create secret tls: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=signals -keyout tls.key -out tls.crt
 
 - files: docs/guides/findings/explain.md
   before:
@@ -179,6 +189,8 @@ pages:
     '"provider": "Anthropic"': '"provider": "Anthropic", "baseURL": "https://llm.invalid"'
     finding NAME: finding $FINDING
     explanation NAME: $(kubectl get explanations -o name | head -n 1)
+
+- files: docs/guides/findings/llm-budget.md
   after: kubectl delete clustersignalpolicy/platform
 
 - files: docs/guides/findings/notify.md
@@ -186,19 +198,28 @@ pages:
     create secret: |
       allow_secret team-a slack
       change_settings <<< 'CANDOR_NOTIFICATION_ALLOW_CIDRS: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16'
-    openssl dgst: TIMESTAMP=1 BODY={} KEY=key
   replace:
     "'https://hooks.slack.com/services/…'": http://$FAKE_HOST:8080/notifications
   after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"
 
+- files: docs/guides/findings/notify-webhook.md
+  before:
+    openssl dgst: TIMESTAMP=1 BODY={} KEY=key
+  after: kubectl delete secret alerts -n team-a
+
 - files: docs/guides/findings/kubectl-plugin.md
   replace:
+    go install -C candor: GOBIN=$WORK/path go install -C "$ROOT"
     "sudo ": ""
     /usr/local/bin: path
     "2027-03-31": 30d
     --id=CVE-2024-3094: --id=CVE-2023-23914
     kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
   after: output_contains suppress kubectl __complete candor ""
+
+- files: docs/guides/findings/installed-packages.md
+  before:
+    -f packages.txt: echo xz@5.6.0 > packages.txt
 
 - files: docs/get-started/message.md
   replace:
@@ -208,13 +229,18 @@ pages:
 
 - files: docs/get-started/preview.md
   replace:
-    go run ./cmd/kubectl-candor preview -A: output_contains Deployment/web kubectl candor preview -A --kev=none
+    go install -C candor: GOBIN=$WORK/path go install -C "$ROOT"
+    kubectl candor preview -A: output_contains Deployment/web kubectl candor preview -A --kev=none
     kubectl candor preview -f reports.json: output_contains rebuild kubectl candor preview -f reports.json --kev=none
 
 - files: docs/guides/findings/ui.md
+
+- files: docs/guides/findings/export.md
   replace:
     --since=2026-11-01 --until=2026-11-30: --since=30d
   after: grep -q Deployment/web vulnerabilities.csv; grep -q Deployment/web report.html
+
+- files: docs/guides/findings/own-images.md
 
 - files: docs/guides/findings/new-exploit.md
   replace:
@@ -222,6 +248,8 @@ pages:
     --all -n team-a: --all -n team-a --dry-run=server
     --exit-code: --exit-code || [ $? -ge 2 ]
   after: grep -q Deployment/web vulnerabilities.csv
+
+- files: docs/guides/findings/deadlines.md
 
 - files: docs/guides/findings/prioritize.md
   before:
@@ -239,16 +267,40 @@ pages:
     curl -sf https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: curl -sf file://$WORK/kev.json
 
 - files: docs/guides/findings/suppress.md
+  after: kubectl delete suppression web-writable-root -n team-a
+
+- files: docs/guides/findings/import-ignore-file.md
   before:
     kubectl candor import: echo CVE-2023-38545 > .trivyignore
+
+- files: docs/guides/findings/vex.md
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
   replace:
     imageupdate NAME: imageupdate --all # fixes are disabled here, so no ImageUpdate has a name to insert
+
+- files: docs/guides/findings/namespace-fixes.md
   after: kubectl delete -n team-a role/candor-scan rolebinding/candor-scan
 
+- files: docs/guides/findings/private-registries.md
+  before:
+    kubectl create secret: |
+      echo '{"auths": {}}' > registry.json
+  after: kubectl delete secret candor-registry -n candor-system
+
+- files: docs/guides/findings/git.md
+  before:
+    kubectl apply: echo token > token.txt
+  replace:
+    # There is no Git server here. scan_tutorial_test.go applies these policies.
+    -f setup.yaml: --dry-run=client -f config/samples/setup.yaml
+    kubectl candor check --wait=10m: '{ kubectl candor check || [ $? = 2 ]; } | grep ^Git'
+  after: kubectl delete secret candor-git -n candor-system
+
 - files: docs/guides/findings/pull-requests.md
+
+- files: docs/guides/findings/argocd-hub.md
 
 - files: docs/operations/security.md
 
@@ -268,6 +320,8 @@ pages:
     kubectl rollout restart $MANAGER; wait_for_rollout
 
 - files: docs/guides/fleet/discovery.md
+
+- files: docs/guides/fleet/move-to-git.md
   before:
     mkdir -p collectors: | # the fake's collectors have no remote attributes to export
       kubectl get fmcol -n imported -o name | xargs -n 1 kubectl patch -n imported --type=merge -p '{"spec": {"remoteAttributes": {"rack": "7"}}}'
@@ -278,16 +332,19 @@ pages:
   replace:
     --timeout=20m: --timeout=2m
 
+- files: docs/guides/fleet/stop.md
+
 - files: docs/guides/fleet/pipelines.md
   before:
-    kubectl get fmp -n fleet: |
-      kubectl create namespace fleet
-      kubectl create -n fleet -f - <<< '{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
-        "spec": {"contents": "prometheus.exporter.self \"logs\" { }", "matchers": ["collector.os=linux"]}}'
     condition=Validated: kubectl annotate fmp logs -n fleet fleetmanagement.grafana.com/dry-run=true
   replace:
+    team="platform": collector.os="linux"
     NAME -n NAMESPACE: logs -n fleet
-    --timeout=20m: --timeout=1m
+    --timeout=20m: --timeout=2m
+
+- files: docs/guides/fleet/rename.md
+
+- files: docs/guides/fleet/set-attributes.md
 
 - files: docs/guides/fleet/attributes.md
   before:
@@ -301,6 +358,8 @@ pages:
   replace:
     kubectl create -n payments --as=jane: output_contains "TenantPolicy payments" kubectl create -n payments --as=jane
 
+- files: docs/guides/fleet/team-attributes.md
+
 - files: docs/operations/monitoring.md
   replace:
     curl: curl --retry 5 --retry-connrefused
@@ -312,6 +371,10 @@ pages:
 - files: docs/operations/openshift.md
   before:
     openshift.yaml: kubectl create namespace openshift-monitoring
+  replace:
+    -n pipelines: -n team-a --dry-run=server
+
+- files: docs/operations/openshift-alertmanager.md
   after: |
     kubectl delete -f "$ROOT/dist/release-files/openshift.yaml" -f "$ROOT/dist/release-files/alertmanager-sender.yaml" --ignore-not-found
     kubectl delete namespace openshift-monitoring
@@ -353,6 +416,12 @@ pages:
     helm get values: |
       kubectl delete $MANAGER --cascade=foreground
       helm install candor charts/candor -n candor-system --take-ownership --force-conflicts
+  replace:
+    NAMESPACE: candor-system
+    RELEASE: candor
+
+- files: docs/operations/migrate-fleet.md
+  before:
     kubectl scale: |
       kubectl create deployment old -n NAMESPACE --image=old --replicas=0
       kubectl label deployment old -n NAMESPACE app.kubernetes.io/name=fleet-management-operator app.kubernetes.io/instance=RELEASE
@@ -360,6 +429,8 @@ pages:
   replace:
     NAMESPACE: candor-system
     RELEASE: candor
+
+- files: docs/operations/migrate-candor.md
   after: kubectl delete configmap candor-settings -n candor-system
 
 - files: docs/operations/install.md
@@ -367,9 +438,12 @@ pages:
     helm install candor charts: kubectl delete $MANAGER --cascade=foreground
     make deploy: uninstall_chart
     create configmap candor-trusted-ca: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
-    reason=WebhooksNotServed: |
-      kubectl rollout status $MANAGER --timeout=3m # the page has added a second replica
-      output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
-      output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
   replace:
+    go install: GOBIN=$WORK/path go install -C "$ROOT"
     helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed
+  after: |
+    kubectl rollout status $MANAGER --timeout=3m # the page has added a second replica
+    output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
+    output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
+
+- files: docs/operations/certificates.md
