@@ -98,8 +98,10 @@ func (w *wantedPackage) names(p *listedPackage) bool {
 		return false
 	case w.name == suppression.AnyName:
 		return true
-	case w.isTarball && strings.HasPrefix(name, "@") && (w.name == path.Base(name) || w.name == strings.Replace(name[1:], "/", "-", 1)):
+	case w.isTarball && strings.HasPrefix(name, "@") && w.name == strings.Replace(name[1:], "/", "-", 1):
 		return true
+	case w.isTarball && strings.HasPrefix(name, "@") && w.name == path.Base(name):
+		return !strings.HasPrefix(name, "@types/") // these only describe the package of that name
 	case name == goLibrary && w.isGoRelease():
 		return true
 	case strings.HasPrefix(name, ".") && path.Base(name) == path.Base(w.name):
@@ -113,12 +115,17 @@ func (w *wantedPackage) names(p *listedPackage) bool {
 	case p.ecosystem == findings.EcosystemGo && !w.isPart && strings.Contains(w.name, "/") && strings.HasPrefix(name, w.name+"-"):
 		// github.com/docker/docker-credential-helpers is not a part of github.com/docker/docker.
 		return false
-	case w.name == p.ecosystem.String()+"/"+name, w.name == strings.Replace(name, ":", "/", 1):
+	case hasRegistryPrefix(w.name, name, p.ecosystem), w.name == strings.Replace(name, ":", "/", 1):
 		// These are the ends of package URLs, as in npm/chalk and com.google.guava/guava.
 		return true
 	default:
 		return w.isName(name, p.ecosystem) || w.isName(strings.ToLower(p.source), p.ecosystem)
 	}
+}
+
+func hasRegistryPrefix(typed, name string, ecosystem findings.Ecosystem) bool {
+	prefix, hasName := strings.CutSuffix(typed, "/"+name)
+	return hasName && (prefix == ecosystem.String() || registries[prefix] == ecosystem.String())
 }
 
 func isInModule(importPath, module string) bool {

@@ -36,7 +36,7 @@ var (
 	decoration = regexp.MustCompile(`^,?\s*([-*+•]|\d+[.)])\s|(^,?|\s)#.*|^[-=|:\s]+$|` +
 		`^\W*(package|name|library)s?([-_]?name)?[^\w./-](\D*[^a-z])?versions?\b\D*$`)
 	// entrySeparator matches what stands between entries, or between the versions of one entry.
-	entrySeparator = regexp.MustCompile(`[,;]|\|\||\s(and|or)\s`)
+	entrySeparator = regexp.MustCompile(`[,;]|\|\||\s(and|or|&)\s`)
 	// looseOperator matches the sign before a version, if a space follows it.
 	looseOperator = regexp.MustCompile(`([=@])\s+`)
 	// rangeInLine matches the ranges that span several words or have a dash from a word processor, and Maven's intervals.
@@ -47,7 +47,7 @@ var (
 	// malwareID matches the IDs of the OpenSSF's list of malicious packages, which no scanner's report has.
 	malwareID = regexp.MustCompile(`^mal-\d{4}-\d+$`)
 	// nickname matches the best-known names of vulnerabilities and attacks, which otherwise look like those of packages.
-	nickname = regexp.MustCompile(`^([a-z]+[24]shell|shellshock|heartbleed|regresshion|ingressnightmare|sha[i1]-hulud|s1ngularity)$`)
+	nickname = regexp.MustCompile(`^([a-z]+[24]shell|shellshock|heartbleed|regresshion|ingressnightmare|sha[i1]-hulud|s1ngularity|pwnkit)$`)
 	listFile = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
 )
 
@@ -87,6 +87,11 @@ func (q *PackageQuery) addLine(line string, isList bool) error {
 		// In "chalk,5.6.1,npm", the last column would find npm itself in each image of Node.js.
 		if isList && i > 0 && len(entries[i-1].versions) > 0 && !e.hasVersion() && parseRegistry(e.names[0]) != findings.EcosystemUnknown {
 			return fmt.Errorf("%s can be a package or an ecosystem: keep only the name and its versions, as in xz@5.6.0", e.names[0])
+		}
+		// In a list, a later column can name the attack.
+		if name := strings.Join(e.names, "-"); nickname.MatchString(name) && (i == 0 || !isList) {
+			return fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
+				"another ecosystem before it", name)
 		}
 		if err := e.read(isList); err != nil {
 			return err
@@ -135,9 +140,6 @@ func splitWords(item string) (*packageEntry, error) {
 		switch {
 		case isWholeID(typed), embeddedID.MatchString(typed), malwareID.MatchString(typed):
 			return nil, fmt.Errorf("%s is not a package: specify the package that its advisory names, or remove --installed", findings.NormalizeID(typed))
-		case nickname.MatchString(typed):
-			return nil, fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
-				"another ecosystem before it", typed)
 		case strings.HasPrefix(typed, "@") && strings.HasSuffix(typed, "/*"): // a whole scope of npm
 			e.names = append(e.names, strings.TrimSuffix(typed, "*"))
 		case rangeInWord.MatchString(packageURLParts.ReplaceAllString(field, "")):

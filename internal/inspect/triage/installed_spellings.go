@@ -37,6 +37,8 @@ var (
 	goRelease         = regexp.MustCompile(`^go(1\.\d.*)`)
 	// qualifier matches what is not part of a name: npm's directory, Python's extras, and the architecture of a distribution's package.
 	qualifier = regexp.MustCompile(`^(.*/)?node_modules/|\[[a-z][\w-]*\]?|:(amd64|arm64|armhf|i386|ppc64el|s390x|all)\b|\.(x86_64|aarch64|noarch)$`)
+	// rpmArchitecture matches the end of a line from rpm --query.
+	rpmArchitecture = regexp.MustCompile(`\.(x86_64|aarch64|noarch)$`)
 	// twoVersions matches a range such as 1.2.3-1.2.4, but also a version with a revision such as 5.6.0-0.2.
 	twoVersions = regexp.MustCompile(`^v?(\d+(?:\.\d+)+)-v?(\d+(?:\.\d+)+)$`)
 	// fullVersionInName matches xz-5.6.0, but not a name such as python-3.11.
@@ -68,6 +70,9 @@ func readPackage(typed string, furtherVersions []string, isList bool) ([]wantedP
 		w.isPart = !isList && w.ecosystem == findings.EcosystemUnknown
 	case fullVersionInName.MatchString(w.name), isoDate.MatchString(furtherVersions[0]): // a date is more often another column
 		return nil, fmt.Errorf("%q has no clear version: put @ before the first one, as in xz@5.6.0,5.6.1", typed+" "+furtherVersions[0])
+	}
+	if w.name == "log4j2" { // advisories use the project's name, which none of its packages has
+		w.name = "log4j"
 	}
 	if scope, rest, _ := strings.Cut(w.name, "/"); strings.HasPrefix(scope, "@") && rest == "" && !w.isPart {
 		w.name, w.isPart = scope+"/", true
@@ -110,6 +115,9 @@ func splitPackage(typed string) (wantedPackage, error) {
 
 	var w wantedPackage
 	w.ecosystem, w.name = cutEcosystem(qualifier.ReplaceAllString(typed, ""))
+	if rpmArchitecture.MatchString(typed) {
+		w.ecosystem = parseRegistry("rpm")
+	}
 	if parts := pinnedPackage.FindStringSubmatch(w.name); parts != nil {
 		w.name, w.version = parts[1], parts[2]+parts[3]
 	} else if parts := versionAfterSlash.FindStringSubmatch(w.name); parts != nil {
@@ -180,6 +188,10 @@ func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 
 		reading := wantedPackage{name: file[:end], version: parts[1], ecosystem: w.ecosystem, isTarball: strings.HasSuffix(file, ".tgz")}
 		readings = append(readings, reading)
+		if project, isApache := strings.CutPrefix(reading.name, "apache-"); isApache { // the foundation's downloads have that prefix
+			reading.name = project
+			readings = append(readings, reading)
+		}
 	}
 	return readings, nil
 }

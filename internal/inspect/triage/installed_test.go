@@ -94,6 +94,9 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 		"ctrl-tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "aws-sdk-8.17.0.tgz": {"aws-sdk"},
 		"ctrl-tinycolor-4.1.0.tgz": nil, "other-tinycolor-4.1.1.tgz": nil, "ws8.17.0": {"ws"}, "ws8.16.0": nil,
 
+		"log4j2": {log4j}, "Apache Log4j2 2.14.1": {log4j}, "apache-log4j-2.14.1-bin.tar.gz": {log4j}, "ws 8.16.0 & 8.17.0": {"ws"},
+		"pip/typing_extensions": {"typing_extensions"}, "pip/ws": nil,
+
 		// A library has no revisions, so the last number ends a range.
 		"log4j-core==2.14.0-1": {log4j}, "log4j-core 2.14.0-3": {log4j}, "log4j-core@2.14.2-3": nil, "log4j-core@2.13.0-3": nil,
 
@@ -113,13 +116,14 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 
 func TestAListFindsExactlyItsNamesAndScopes(t *testing.T) {
 	list := PackageList{digest: "sha256:1"}
-	for _, name := range []string{"@ctrl/tinycolor", "@ctrlplane/cli", "tinycolor", "package-versions", "version"} {
+	for _, name := range []string{"@ctrl/tinycolor", "@ctrlplane/cli", "tinycolor", "package-versions", "version", "@types/version"} {
 		list.packages = append(list.packages, listedPackage{name: name, version: "4.1.1", ecosystem: findings.EcosystemNPM})
 	}
 
 	for line, want := range map[string]string{
 		"@ctrl": "@ctrl/tinycolor", "@ctrl/": "@ctrl/tinycolor", "@ctrl/*": "@ctrl/tinycolor", "@ctrl 4.1.1": "@ctrl/tinycolor", "@ctrl/tinycolor-4.1.1": "@ctrl/tinycolor",
-		"package-versions": "package-versions", "package_name,version\ntinycolor": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
+		"version-4.1.1.tgz": "version",
+		"package-versions":  "package-versions", "package_name,version\ntinycolor": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
 	} {
 		t.Run(line, func(t *testing.T) {
 			NewWithT(t).Expect(findInstalled(t, line+"\n", list)).To(ConsistOf(HaveField("Package", want)))
@@ -156,7 +160,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 		"one package":   {"package-json, all versions\nws"},
 		"not a package": {"xz[5.6.0]"},
 		"several names": {"npm,ws,8.17.0"},
-		"its advisory":  {"Log4Shell", "Shai-Hulud"},
+		"its advisory":  {"Log4Shell", "Shai-Hulud", "Shai Hulud", "xz,heartbleed"},
 		"use -f":        {"packages.txt"},
 		"line 3: ":      {"# list\nws@8.17.0\nxz<5.6.2"},
 	} {
@@ -166,7 +170,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 	}
 	for _, text := range []string{
 		"libssl3@3.0.11-1~deb12u1", "pkg:deb/debian/xz@5.6.0?arch=amd64", "7zip", "libstdc++6", "bzip2@1.0.8-1.1", "rpm:libz1@1.2.11-3.21.1",
-		"python-3.11 3.11.2", "re2@2023-03-01", "npm:heartbleed", "rpm:libz1-1.2.11-3.21.1",
+		"python-3.11 3.11.2", "re2@2023-03-01", "npm:heartbleed", "chalk,5.6.1,shai-hulud\n", "libxml2-2.9.7-3.37.1.x86_64", "rpm:libz1-1.2.11-3.21.1",
 	} {
 		NewWithT(t).Expect(ParsePackageQuery(text)).Error().NotTo(HaveOccurred(), text)
 	}
