@@ -21,7 +21,7 @@ func (c *Cluster) isInstalled() bool {
 
 func checkManager(c *Cluster, check *Check) {
 	if !c.isInstalled() {
-		check.add(Failed, "", "Candor is not installed. To install it, follow docs/operations/olm.md in Candor's repository.")
+		check.add(Failed, "", "Candor is not installed. To install it, follow docs/operations/install.md in Candor's repository.")
 		return
 	}
 	var running []appsv1.Deployment
