@@ -2452,7 +2452,7 @@ spec:
 
     If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/install.md#change-a-setting) and
     [trust its CA](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/install.md#private-cas), or
-    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/prioritize.md). On OpenShift, Candor
+    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/prioritize.md#without-internet-access). On OpenShift, Candor
     gets the cluster's proxy settings, and the bundle in OpenShift's catalog trusts the cluster's CAs.
 
     ### 4. Check the installation

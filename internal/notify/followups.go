@@ -182,7 +182,8 @@ func isDeclinedExploitFix(step nextstep.Step) bool {
 
 func awaitsPerson(step nextstep.Step) bool {
 	switch candorv1alpha1.AdviceAction(step.Reason) {
-	case candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceAwaitFix: // This advice only restates the open vulnerabilities.
+	case candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceAwaitFix, candorv1alpha1.AdviceMitigate:
+		// This advice only restates the open vulnerabilities.
 		return false
 	default:
 		return step.State == nextstep.Ready || step.State == nextstep.NeedsPerson || step.State == nextstep.Blocked

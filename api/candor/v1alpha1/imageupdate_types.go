@@ -665,6 +665,8 @@ const (
 	AdviceRestart AdviceAction = "Restart"
 	// AdviceAwaitFix means that no vulnerable package in the image has a fix.
 	AdviceAwaitFix AdviceAction = "AwaitFix"
+	// AdviceMitigate is like AdviceAwaitFix, but a vulnerability is exploited.
+	AdviceMitigate AdviceAction = "Mitigate"
 	// AdviceChangeRelease means that a chart sets the image, and that none of the versions in scope is better.
 	AdviceChangeRelease AdviceAction = "ChangeRelease"
 	// AdviceChangeResource means that an operator creates the workload from a custom resource.
@@ -681,8 +683,8 @@ const (
 
 // Advice is the next step for an image that has no proposal, needs only a restart, or is managed by an operator.
 type Advice struct {
-	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
-	// UpdateOperator, UpdateInstallation or UpdateAddOn.
+	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, Mitigate, ChangeRelease, ChangeResource,
+	// ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 

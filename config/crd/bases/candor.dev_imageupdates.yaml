@@ -304,8 +304,8 @@ spec:
                 properties:
                   action:
                     description: |-
-                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
-                      UpdateOperator, UpdateInstallation or UpdateAddOn.
+                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, Mitigate, ChangeRelease, ChangeResource,
+                      ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
                     maxLength: 64
                     minLength: 1
                     type: string

@@ -168,6 +168,15 @@ func adviseAwaitFix(entries []findings.Entry) *candorv1alpha1.Advice {
 			packages = append(packages, name)
 		}
 	}
+	if slices.ContainsFunc(entries, func(e findings.Entry) bool { return e.Exploit != nil }) {
+		return newAdvice(candorv1alpha1.AdviceMitigate,
+			"Mitigate the exploit, for example by removing a package that you do not need. No fix exists yet for %s.", nameFirst(packages))
+	}
 	return newAdvice(candorv1alpha1.AdviceAwaitFix,
 		"No fix exists yet for %s. Candor names the next step once a scan reports one.", nameFirst(packages))
+}
+
+// LacksFix reports whether advice is about an image in which no vulnerability has a fix.
+func LacksFix(action candorv1alpha1.AdviceAction) bool {
+	return action == candorv1alpha1.AdviceAwaitFix || action == candorv1alpha1.AdviceMitigate
 }

@@ -153,3 +153,8 @@ func TestALaterReleaseMustPromiseMoreThanTheOffer(t *testing.T) {
 		{BeNil(), "candidates: [{verdict: Unknown, chart: {images: [{}]}}]"},
 	})
 }
+
+func TestAnExploitWithoutAFixMustBeMitigated(t *testing.T) {
+	entries := []findings.Entry{{ID: "CVE-1", Package: "zlib"}, {ID: "CVE-2", Package: "xz", Exploit: &candorv1alpha1.ExploitedVulnerability{}}}
+	NewWithT(t).Expect(adviseAwaitFix(entries)).To(And(HaveField("Action", candorv1alpha1.AdviceMitigate), HaveField("Message", ContainSubstring("for xz"))))
+}

@@ -24,6 +24,8 @@ func TestWhichAdviceAppliesToAContainer(t *testing.T) {
 		{advising("Rebuild") + removingOffer, "first", "^$"},
 		{advising("Rebuild") + major, "first", "major update URL"},
 		{advising("AwaitFix"), "first", "^$"},
+		{advising("Mitigate"), "first", "^$"},
+		{advising("AwaitFix") + major, "first", "major update URL"},
 		{advising("ChangeResource"), "first", "Advice"},
 		{advising("ChangeResource"), "second", "^$"},
 		{advising("UpdateOperator"), "second", "^$"},

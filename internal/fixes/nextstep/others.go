@@ -88,7 +88,8 @@ func describeOthers(others []OtherPullRequest, rival *OtherPullRequest) Sentence
 // preferOpenUpdate returns step, unless that only advises to help oneself while an open major update or group removes vulnerabilities, and
 // needs only a review or a known wait.
 func preferOpenUpdate(u *candorv1alpha1.ImageUpdate, step Step) Step {
-	if step.State != NeedsPerson || imageupdate.IsManagedByOLM(u) {
+	isSelfHelp := step.State == NeedsPerson || step.IsAdvice()
+	if !isSelfHelp || imageupdate.IsManagedByOLM(u) {
 		return step
 	}
 

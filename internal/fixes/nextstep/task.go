@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // Kind is the work that a Task requires.
@@ -85,7 +86,7 @@ func (t *Task) Step() *Step {
 		return nil
 	case u.advice == candorv1alpha1.AdviceChangeBaseImage: // the remedy whether or not a package has a fix
 		return &u.Step
-	case (t.Kind == Mitigate) != (u.advice == candorv1alpha1.AdviceAwaitFix): // only that advice is about vulnerabilities without a fix
+	case (t.Kind == Mitigate) != imageupdate.LacksFix(u.advice): // only that advice is about vulnerabilities without a fix
 		return nil
 	default:
 		return &u.Step

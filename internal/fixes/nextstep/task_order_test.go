@@ -134,6 +134,7 @@ func TestWhatATaskSaysBesidesItsVulnerability(t *testing.T) {
 		"an operator brings the fix": {advising("UpdateOperator"), withFix, facts{TakeStep, true, false, true}},
 		"a rebuild brings no fix":    {advising("Rebuild"), withoutFix, facts{Mitigate, false, false, true}},
 		"it awaits a fix":            {advising("AwaitFix"), withoutFix, facts{Mitigate, true, false, true}},
+		"it must be mitigated":       {advising("Mitigate"), withoutFix, facts{Mitigate, true, false, true}},
 		"only others await a fix":    {advising("AwaitFix"), withFix, facts{Rebuild, false, false, true}},
 		"the advice names the base":  {advising("ChangeBaseImage"), withFix, facts{Rebuild, true, false, false}},
 	} {

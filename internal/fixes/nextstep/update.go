@@ -65,7 +65,7 @@ func (u *Update) isRemedyFor(id string, e urgency.Entry) bool {
 		return false
 	case u.target != nil:
 		return u.removes(id, e)
-	case u.advice == "", slices.Contains(rebuildActions, u.advice), u.advice == candorv1alpha1.AdviceAwaitFix:
+	case u.advice == "", slices.Contains(rebuildActions, u.advice), imageupdate.LacksFix(u.advice):
 		return false
 	default: // the fix comes with another tag, chart or operator
 		return e.IsFixable
@@ -110,7 +110,7 @@ func (u *Update) AdviceFor(f *candorv1alpha1.Finding) Sentences {
 	advice := u.Resource.Status.Advice
 	namesFirstWorkload := advice.Action == candorv1alpha1.AdviceChangeResource || imageupdate.IsManagedByOLM(u.Resource)
 	isForOther := namesFirstWorkload && u.Resource.Spec.Containers[0].Finding != f.Name
-	if isForOther || advice.Action == candorv1alpha1.AdviceAwaitFix {
+	if isForOther || imageupdate.LacksFix(advice.Action) {
 		return nil
 	}
 	return slices.Concat(describeProven(u.Resource, u.proven), say(RoleAction, quote(advice.Message)), u.later)

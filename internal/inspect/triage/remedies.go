@@ -57,7 +57,7 @@ func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string
 
 // isSearching reports whether the search for a better image is running or blocked. u can be nil.
 func isSearching(u *nextstep.Update) bool {
-	if u == nil || u.Candidate != nil {
+	if u == nil || u.Candidate != nil || u.IsAdvice() {
 		return false
 	}
 	return u.State == nextstep.Waiting || u.State == nextstep.Blocked

@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/support/builder"
 	"github.com/candor-dev/candor/test/support/golden"
 	"github.com/candor-dev/candor/test/support/match"
@@ -228,4 +229,13 @@ func TestOtherTeamsSinksAreMentionedOnlyIfNoSinkSelectsTheOwner(t *testing.T) {
 
 	h.Finding.Labels[candorv1alpha1.LabelOwner] = "search"
 	g.Expect(h.notifiedSteps(time.Time{})).To(ConsistOf(HaveField("Reason", HavePrefix("No sink selects the Finding's owner."))))
+}
+
+func TestAnImageThatAwaitsAFixHasFinishedItsSearch(t *testing.T) {
+	u := &candorv1alpha1.ImageUpdate{}
+	NewWithT(t).Expect(isSearching(&nextstep.Update{Step: nextstep.At(u, time.Time{})})).To(BeTrue())
+
+	u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceAwaitFix}
+	u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionReady, Reason: candorv1alpha1.ReasonNoCandidates}}
+	NewWithT(t).Expect(isSearching(&nextstep.Update{Step: nextstep.At(u, time.Time{})})).To(BeFalse())
 }
