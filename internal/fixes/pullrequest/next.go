@@ -38,6 +38,8 @@ type Facts struct {
 	Siblings []*candorv1alpha1.ImageUpdate
 	// IsWoken is true if a sibling has seen a change to a pull request that names this image.
 	IsWoken bool
+	// IsPoll is true if the time that NextPoll has returned has come.
+	IsPoll bool
 	// IsRetry is true if the check may be the result of the retry annotation, and so must not rely on earlier responses.
 	IsRetry bool
 
@@ -145,7 +147,7 @@ type Decision struct {
 func IsDue(f Facts) bool {
 	next := f.Record.NextCheckTime.Time
 	switch {
-	case f.IsWoken, f.Record.Wait != nil && !f.Wait.matches(f.Record.Wait):
+	case f.IsWoken, f.IsPoll, f.Record.Wait != nil && !f.Wait.matches(f.Record.Wait):
 		return true
 	case next.IsZero(): // versions before 0.6.0 stopped checking after a merge or a closing
 		reason := Condition(f.Update).Reason

@@ -44,8 +44,9 @@ func (f Facts) nextWithoutProposal() Decision {
 		return Decision{Action: Decline}
 	case f.hasEdit() && canLink:
 		return Decision{Action: Link}
-	case f.awaitsCluster():
-		step.Result.Recheck = f.PollInterval
+	case f.awaitsCluster(): // NextPoll has the checks in between
+		step.Result.Recheck = max(f.PollInterval, idleSearchInterval.Truncate(f.PollInterval))
+		step.Result.KeepsSchedule = true
 		return step
 	case needsEdit, f.hasOthers():
 		return f.report(step.Result.Reason, step.Result.Message)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -172,6 +173,19 @@ func (f Facts) awaited() *candorv1alpha1.Candidate {
 // awaitsCluster reports whether only Git can end the update's wait.
 func (f Facts) awaitsCluster() bool {
 	return f.awaited() != nil && f.Settings.After != nil && len(f.Settings.After.Clusters) > 0
+}
+
+// NextPoll returns the time of the next check of an update that waits for another cluster, or else zero. These polls are not stored, which
+// would cost a write for each. They are whole PollIntervals before the stored check, so a restart does not move them.
+func NextPoll(f Facts) time.Time {
+	remaining := f.Record.NextCheckTime.Sub(f.Now)
+	if remaining <= f.PollInterval || !f.awaitsCluster() {
+		return time.Time{}
+	}
+	if hasFailed := Condition(f.Update).Reason != f.reportRecord().Result.Reason; hasFailed { // a fault has its own delay
+		return time.Time{}
+	}
+	return f.Record.NextCheckTime.Add(-(remaining - 1).Truncate(f.PollInterval))
 }
 
 // mustReadOutcomes reports whether a pull request or a wait depends on what other clusters have written.

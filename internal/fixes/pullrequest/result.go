@@ -24,6 +24,8 @@ type Result struct {
 	Reason, Message string
 	// Recheck is the time until the next check. If it is zero, only a change to the inputs causes a check.
 	Recheck time.Duration
+	// KeepsSchedule is true if a poll must leave the stored time of the next check as it is.
+	KeepsSchedule bool
 	// IsProvisional is true if the next check must look for the edit even if the base branch is unchanged.
 	IsProvisional bool
 	// Wait is set if the proposal keeps its position in the Queue.

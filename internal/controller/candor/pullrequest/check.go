@@ -30,6 +30,7 @@ type check struct {
 	// isPeriodic is true if only the time has made the check due.
 	isPeriodic bool
 	isWoken    bool
+	isPoll     bool
 
 	// The actions set the remaining fields. See pullrequest.Facts.
 	git  *gitaccess.Session
@@ -112,7 +113,7 @@ func (c *check) facts() pullrequest.Facts {
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, Disclosure: c.disclosure, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
 		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Cluster: c.Cluster,
-		IsRetry: c.isRetry(), HasReadOutcomes: c.hasReadOutcomes,
+		IsPoll: c.isPoll, IsRetry: c.isRetry(), HasReadOutcomes: c.hasReadOutcomes,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result

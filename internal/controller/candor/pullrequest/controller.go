@@ -86,6 +86,8 @@ type Reconciler struct {
 	lastQueue atomic.Pointer[pullrequest.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
+	// polls has the result of pullrequest.NextPoll for the key of each ImageUpdate that waits for another cluster.
+	polls sync.Map
 	// woken has the key of each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
 	woken     sync.Map
 	requests  requestQueue
@@ -171,19 +173,25 @@ func (c *check) hashWithScan(ctx context.Context) string {
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	_, isWoken := r.woken.LoadAndDelete(request.NamespacedName)
-	result, err := r.checkIfDue(ctx, request, isWoken)
+	pollTime, hasPoll := r.polls.LoadAndDelete(request.NamespacedName)
+	isPoll := hasPoll && !r.Clock.Now().Before(pollTime.(time.Time))
+
+	result, err := r.checkIfDue(ctx, request, isWoken, isPoll)
 	if err != nil && isWoken {
 		r.woken.Store(request.NamespacedName, true)
+	}
+	if err != nil && hasPoll {
+		r.polls.Store(request.NamespacedName, pollTime)
 	}
 	return result, err
 }
 
-func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWoken bool) (ctrl.Result, error) {
+func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWoken, isPoll bool) (ctrl.Result, error) {
 	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	c := &check{Reconciler: r, inputs: in, history: in.update.Status.PullRequestHistory, isWoken: isWoken}
+	c := &check{Reconciler: r, inputs: in, history: in.update.Status.PullRequestHistory, isWoken: isWoken, isPoll: isPoll}
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 		migrate.PullRequestStatus(&c.record)
@@ -228,6 +236,11 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 
 func (c *check) requeue() ctrl.Result {
 	after := lifecycle.UntilTime(c.record.NextCheckTime.Time, c.Clock.Now())
+	if poll := pullrequest.NextPoll(c.facts()); !poll.IsZero() {
+		c.polls.Store(client.ObjectKeyFromObject(c.update), poll)
+		after = lifecycle.UntilTime(poll, c.Clock.Now())
+	}
+
 	switch wait := c.record.Wait; {
 	case wait == nil:
 	case wait.Reason == candorv1alpha1.WaitMoreUrgent, !wait.ResetTime.IsZero():
@@ -242,9 +255,14 @@ func (c *check) requeue() ctrl.Result {
 func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 	now := c.Clock.Now()
 	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}), now)
-	c.record.InputsHash, c.record.NextCheckTime = c.hashWithScan(ctx), metav1.Time{}
-	if result.Recheck > 0 {
+	c.record.InputsHash = c.hashWithScan(ctx)
+	switch scheduled := ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).NextCheckTime; {
+	case c.isPoll && result.KeepsSchedule && now.Before(scheduled.Time): // a poll without news then writes nothing
+		c.record.NextCheckTime = scheduled
+	case result.Recheck > 0:
 		c.record.NextCheckTime = metav1.NewTime(now.Add(result.Recheck))
+	default:
+		c.record.NextCheckTime = metav1.Time{}
 	}
 	if result.IsProvisional {
 		c.record.BaseCommit = ""

@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+)
+
+// awaitCluster returns an ImageUpdate that waits for the cluster "staging", after its first check.
+func (f *fixture) awaitCluster() *candorv1alpha1.ImageUpdate {
+	f.running = f.newReconciler()
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.After = &candorv1alpha1.Staging{Clusters: []string{"staging"}} })
+
+	u := f.addUpdate("shop", "web")
+	f.editStatus(u, func() {
+		u.Status.Proposal.StagingResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUnknown}
+		u.Status.Candidates, u.Status.Proposal = []candorv1alpha1.Candidate{*u.Status.Proposal}, nil
+		u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	})
+	f.expect(u, 0, "NoProposal")
+	f.reconcile(u, 0) // each write causes a reconciliation
+	return u
+}
+
+// countRequests reconciles u after some time, and returns the number of requests to Git.
+func (f *fixture) countRequests(u *candorv1alpha1.ImageUpdate, after time.Duration) int {
+	requests := f.git.Requests()
+	f.reconcile(u, after)
+	return f.git.Requests() - requests
+}
+
+func TestAWaitForAnotherClusterIsWrittenOnlyIfItHasNews(t *testing.T) {
+	f := newFixture(t)
+	u := f.awaitCluster()
+
+	writes := 0
+	for range day / poll {
+		version := u.ResourceVersion
+		f.Expect(f.countRequests(u, poll-time.Second)).To(BeZero())
+		f.Expect(f.countRequests(u, time.Second)).NotTo(BeZero())
+		f.Expect(f.countRequests(u, 0)).To(BeZero())
+		if u.ResourceVersion != version {
+			writes++
+		}
+	}
+	f.Expect(writes).To(Equal(4), "as for any image without a proposal")
+
+	f.git.Open("candor/web-0123456789", "Update staging", map[string]string{"staging.txt": "new"})
+	f.git.Edit(1, func(p *gitserver.PullRequest) {
+		p.Body = "<!-- candor update staging " + rollout.IDOf(&u.Status.Candidates[0]) + " other -->"
+	})
+	f.reconcile(u, poll)
+	f.Expect(u.Status.PullRequest.Outcomes).To(ConsistOf(HaveField("State", candorv1alpha1.StagingPending)))
+}
+
+func TestARestartKeepsTheTimesAtWhichAWaitReadsGit(t *testing.T) {
+	f := newFixture(t)
+	u := f.awaitCluster()
+	version := u.ResourceVersion
+
+	for range 3 {
+		f.running = f.newReconciler()
+		f.Expect(f.countRequests(u, time.Minute)).To(BeZero())
+		f.Expect(f.running.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)})).
+			To(Equal(ctrl.Result{RequeueAfter: poll - time.Minute}))
+		f.Expect(f.countRequests(u, poll-time.Minute)).NotTo(BeZero())
+	}
+	f.Expect(u.ResourceVersion).To(Equal(version))
+}
+
+func TestAWaitForAnotherClusterRespectsARateLimit(t *testing.T) {
+	f := newFixture(t)
+	u := f.awaitCluster()
+	f.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+		w.Header().Set("Retry-After", "3600")
+		w.WriteHeader(http.StatusTooManyRequests)
+	})
+
+	f.expect(u, poll, "GitRateLimited")
+	f.Expect(f.countRequests(u, 0)).To(BeZero())
+	f.Expect(f.countRequests(u, 2*poll)).To(BeZero())
+	f.Expect(f.countRequests(u, 2*poll)).NotTo(BeZero())
+}
