@@ -173,7 +173,7 @@ func TransformFinding(object any) (any, error) {
 	f.ManagedFields = nil
 	upgrade.Shrink(f.Spec.UpgradePlan)
 	if h := f.Spec.History; h != nil {
-		h.Exceptions = history.ShrinkExceptions(f)
+		h.Exceptions = append(history.ShrinkExceptions(f), history.ListStatementReasons(h)...)
 		h.Open, h.Closed = nil, nil
 	}
 	if f.Spec.Tracking.InstalledPackages != "" {

@@ -67,6 +67,24 @@ func ShrinkExceptions(f *candorv1alpha1.Finding) []candorv1alpha1.AppliedExcepti
 	return shrunk
 }
 
+// ListStatementReasons returns an item with only the rule and the reasonDigest for each reason of the VEX statements that apply now. A cache
+// can add the result to that of ShrinkExceptions. h can be nil.
+func ListStatementReasons(h *candorv1alpha1.History) []candorv1alpha1.AppliedException {
+	if h == nil {
+		return nil
+	}
+
+	var reasons []candorv1alpha1.AppliedException
+	for e := range Exceptions(h) {
+		kind, _ := suppression.ParseReference(e.Rule)
+		reason := candorv1alpha1.AppliedException{Rule: e.Rule, ReasonDigest: e.ReasonDigest}
+		if kind == suppression.KindVEXSource && e.ReasonDigest != "" && e.EndTime.IsZero() && !slices.Contains(reasons, reason) {
+			reasons = append(reasons, reason)
+		}
+	}
+	return reasons
+}
+
 func joinSuppressedKeys(h *candorv1alpha1.History) string {
 	keys := sets.New[string]()
 	for _, item := range OpenEntries(h) {

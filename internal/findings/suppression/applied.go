@@ -108,12 +108,13 @@ func NextRecentReasons(recent []string, reason string) []string {
 }
 
 // NextReasonRecords returns the next value of a ClusterSignalPolicy's status.reasonRecords. The reasons of the current ClusterSuppressions
-// come first, so those that ended longest ago are the first to lose their room. A VEXSource can have thousands of reasons that apply to
-// no Finding, so its reasons get only the room that is left.
+// come first, so those that ended longest ago are the first to lose their room. applied has the digests of the VEX statements that apply to a
+// Finding, which follow with up to half of the room. A VEXSource can have thousands of other reasons, which get only the room that is left.
 func NextReasonRecords(
 	previous []candorv1alpha1.ReasonRecord, current []*candorv1alpha1.ClusterSuppression, sources []*candorv1alpha1.VEXSource,
+	applied sets.Set[string],
 ) []candorv1alpha1.ReasonRecord {
-	var ofSuppressions, ofStatements, next []candorv1alpha1.ReasonRecord
+	var ofSuppressions, ofStatements []candorv1alpha1.ReasonRecord
 	for _, s := range current {
 		ofSuppressions = append(ofSuppressions, newReasonRecord(KindClusterSuppression, s.Name, s.Spec.Reason))
 	}
@@ -130,12 +131,20 @@ func NextReasonRecords(
 	slices.SortFunc(ofSuppressions, byDigest)
 	slices.SortFunc(ofStatements, byDigest)
 
+	inUse := slices.DeleteFunc(slices.Clone(ofStatements), func(r candorv1alpha1.ReasonRecord) bool { return !applied.Has(r.Digest) })
+	inUse = fitReasonRecords(inUse, maxReasonRecordBytes/2)
+	return fitReasonRecords(slices.Concat(ofSuppressions, inUse, previous, ofStatements), maxReasonRecordBytes)
+}
+
+// fitReasonRecords returns the first distinct records that fit into a number of bytes.
+func fitReasonRecords(records []candorv1alpha1.ReasonRecord, room int) []candorv1alpha1.ReasonRecord {
+	var next []candorv1alpha1.ReasonRecord
 	size, isListed := 0, map[string]bool{}
-	for _, r := range slices.Concat(ofSuppressions, previous, ofStatements) {
+	for _, r := range records {
 		if isListed[r.Digest] {
 			continue
 		}
-		if size += len(r.Reason) + reasonRecordOverhead; size > maxReasonRecordBytes {
+		if size += len(r.Reason) + reasonRecordOverhead; size > room {
 			break
 		}
 		next, isListed[r.Digest] = append(next, r), true

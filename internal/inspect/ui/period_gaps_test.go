@@ -47,13 +47,13 @@ func TestAReasonOutlastsItsClusterSuppression(t *testing.T) {
 	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}}
 	w.suppress("shared", 1, ruleFor(1, "Not called"))
 	w.reconcile(1)
-	records := suppression.NextReasonRecords(nil, []*candorv1alpha1.ClusterSuppression{&w.rules.ClusterSuppressions[0]}, nil)
+	records := suppression.NextReasonRecords(nil, []*candorv1alpha1.ClusterSuppression{&w.rules.ClusterSuppressions[0]}, nil, nil)
 	w.remove("shared")
 	w.reconcile(7)
 
 	s := load.Snapshot{Time: march(9).Time, Findings: []candorv1alpha1.Finding{*w.finding}}
 	s.Policies.Cluster = make([]candorv1alpha1.ClusterSignalPolicy, 1)
-	s.Policies.Cluster[0].Status.ReasonRecords = suppression.NextReasonRecords(records, nil, nil)
+	s.Policies.Cluster[0].Status.ReasonRecords = suppression.NextReasonRecords(records, nil, nil, nil)
 	e := exportOf(t, s, 1, 5)
 	g.Expect(rowsOf(t, e)).To(ConsistOf(HaveKeyWithValue("Exception reason", "Not called")))
 	g.Expect(e.Missing).To(BeEmpty())
@@ -98,13 +98,13 @@ func TestDeletingAVEXSourceChangesNoEarlierExport(t *testing.T) {
 		}
 
 		w.rules.VEXSources = append(w.rules.VEXSources, *source)
-		policy.Status.ReasonRecords = suppression.NextReasonRecords(nil, nil, []*candorv1alpha1.VEXSource{source})
+		policy.Status.ReasonRecords = suppression.NextReasonRecords(nil, nil, []*candorv1alpha1.VEXSource{source}, nil)
 		w.reconcile(1)
 		rows, missing := export()
 		g.Expect(rows).To(ConsistOf(HaveKeyWithValue("Exception reason", reason)))
 
 		w.rules.VEXSources = nil
-		policy.Status.ReasonRecords = suppression.NextReasonRecords(policy.Status.ReasonRecords, nil, nil)
+		policy.Status.ReasonRecords = suppression.NextReasonRecords(policy.Status.ReasonRecords, nil, nil, nil)
 		w.reconcile(7)
 		rowsAfter, missingAfter := export()
 		g.Expect(rowsAfter).To(Equal(rows))

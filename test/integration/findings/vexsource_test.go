@@ -54,6 +54,33 @@ var _ = Describe("VEXSources", func() {
 		p.WaitForStatus(ctx, HaveField("ReasonRecords", ContainElement(HaveField("Reason", "Not called"))))
 	})
 
+	It("leave the reason of a statement that applies, even if other reasons have filled the room", Label("scenario"), func(ctx SpecContext) {
+		var unused []string
+		for n := range 600 {
+			unused = append(unused, fmt.Sprintf(`{"vulnerability": {"name": "CVE-2030-%d"}, "status": "not_affected", "impact_statement": "%d %s",
+				"products": [{"@id": "pkg:oci/nginx"}]}`, 1000+n, n, strings.Repeat("x", 200)))
+		}
+		reason := strings.Repeat("y", 250)
+		documents := map[string]string{
+			"/large": strings.Replace(newVEXDocument("not_affected"), `"statements": [`, `"statements": [`+strings.Join(unused, ",")+",", 1),
+			"/small": strings.ReplaceAll(newVEXDocument("not_affected"), `"justification"`, `"impact_statement": "`+reason+`", "justification"`),
+		}
+		documents["/large"] = strings.ReplaceAll(documents["/large"], "CVE-2033-0001", "CVE-2030-0001")
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, documents[r.URL.Path]) }))
+		DeferCleanup(server.Close)
+
+		p, t := NewPlatform(ctx, []string{"trivy"}), NewTeam(ctx)
+		large, small := NewVEXSource("large"), NewVEXSource("small")
+		large.Spec.URL, small.Spec.URL = server.URL+"/large", server.URL+"/small"
+		t.ScanPackages(ctx, "web", "")
+		CreateClusterScoped(ctx, large)
+		p.WaitForStatus(ctx, HaveField("ReasonRecords", Not(BeEmpty())))
+
+		CreateClusterScoped(ctx, small)
+		Eventually(t.SuppressedBy(ctx, "web")).Should(ConsistOf("VEXSource/small"))
+		p.WaitForStatus(ctx, HaveField("ReasonRecords", ContainElement(HaveField("Reason", reason))))
+	})
+
 	It("keep the last valid document for a limited time, even across a restart", Label("scenario"), func(ctx SpecContext) {
 		var content atomic.Value
 		content.Store(newVEXDocument("not_affected"))

@@ -73,7 +73,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
-	if err := errors.Join(r.recordNamespaces(ctx, c, findings), r.recordReasons(ctx, c)); err != nil {
+	if err := errors.Join(r.recordNamespaces(ctx, c, findings), r.recordReasons(ctx, c, findings)); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
 	r.recordOutage(p)
@@ -196,7 +196,7 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 	soon, later := lifecycle.EnqueueAfter(cache.CountDelay, all), lifecycle.EnqueueAfter(recountDelay, all)
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "clustersignalpolicy", &candorv1alpha1.ClusterSignalPolicy{}).
-		Watches(&candorv1alpha1.Finding{}, later, builder.WithPredicates(findingCountChanged)).
+		Watches(&candorv1alpha1.Finding{}, later, builder.WithPredicates(predicate.Or(findingCountChanged, appliedStatementsChanged))).
 		Watches(&candorv1alpha1.SignalPolicy{}, later, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, soon, specChanged).
 		Watches(&candorv1alpha1.ClusterSuppression{}, soon, specChanged).

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
@@ -56,7 +57,7 @@ func (r ClusterSignalPolicyReconciler) recordNamespaces(
 }
 
 // recordReasons sets status.reasonRecords, because the Findings must not show those reasons to a team.
-func (r ClusterSignalPolicyReconciler) recordReasons(ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy) error {
+func (r ClusterSignalPolicyReconciler) recordReasons(ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy, all []*candorv1alpha1.Finding) error {
 	current, err := cache.ListCachedObjects(ctx, r.Cache, &candorv1alpha1.ClusterSuppression{})
 	if err != nil {
 		return fmt.Errorf("listing ClusterSuppressions: %w", err)
@@ -65,8 +66,25 @@ func (r ClusterSignalPolicyReconciler) recordReasons(ctx context.Context, c *can
 	if err != nil {
 		return fmt.Errorf("listing VEXSources: %w", err)
 	}
-	c.Status.ReasonRecords = suppression.NextReasonRecords(c.Status.ReasonRecords, current, sources)
+
+	applied := sets.New[string]()
+	for _, f := range all {
+		for _, reason := range history.ListStatementReasons(f.Spec.History) {
+			applied.Insert(reason.ReasonDigest)
+		}
+	}
+
+	c.Status.ReasonRecords = suppression.NextReasonRecords(c.Status.ReasonRecords, current, sources, applied)
 	return nil
+}
+
+// appliedStatementsChanged matches the updates of a Finding that change the reasons that it needs.
+var appliedStatementsChanged = predicate.Funcs{
+	CreateFunc: func(event.CreateEvent) bool { return false },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
+		return !slices.Equal(history.ListStatementReasons(before.Spec.History), history.ListStatementReasons(after.Spec.History))
+	},
 }
 
 // statementsChanged matches the updates of a VEXSource that can change its reasons.
