@@ -14,6 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -59,9 +61,22 @@ func NewCollectorDiscoverySyncer(config DiscoveryConfig, collectors *CollectorSy
 
 // SetupCollectorDiscoveries adds the collectordiscovery controller to the manager.
 func SetupCollectorDiscoveries(mgr manager.Manager, options controller.Options, s *CollectorDiscoverySyncer) error {
-	b := s.watch(builderFor(mgr, options, "collectordiscovery", &fleetmanagementv1alpha1.CollectorDiscovery{}))
+	b := s.watch(builderFor(mgr, options, "collectordiscovery", &fleetmanagementv1alpha1.CollectorDiscovery{})).
+		Watches(&fleetmanagementv1alpha1.Collector{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
+			// The collector lacks those attributes, and the pipelines that select them, until it has a Collector again.
+			if hasAttributesOfOthers(e.Object.(*fleetmanagementv1alpha1.Collector)) {
+				s.queue.addAll(s.Client, s.kind.newList())
+			}
+		}})
 	return complete(b, reconcilerFor(mgr, s.Clock, s, "CollectorDiscovery", "", s.Metrics,
 		func(d *fleetmanagementv1alpha1.CollectorDiscovery) *metav1.Time { return d.Status.LastSuccessTime }), "collectordiscovery")
+}
+
+// hasAttributesOfOthers reports whether a RemoteAttributePolicy or an ExternalAttributeSync has set attributes through c.
+func hasAttributesOfOthers(c *fleetmanagementv1alpha1.Collector) bool {
+	return slices.ContainsFunc(c.Status.AttributeOwners, func(o fleetmanagementv1alpha1.AttributeOwner) bool {
+		return o.OwnerKind != fleetmanagementv1alpha1.OwnerCollector
+	})
 }
 
 // Sync implements lifecycle.Syncer.

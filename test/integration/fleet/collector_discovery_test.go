@@ -143,6 +143,33 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.eventNotes(ctx, "Pruned")).Should(And(ContainElement(ContainSubstring("c02")), ContainElement(ContainSubstring("c04"))))
 	})
 
+	It("does not wait for its next poll to replace a deleted Collector that had a policy's attributes", Label("scenario"), func(ctx SpecContext) {
+		env := newCollectorDiscoveryEnvironment(ctx)
+		env.enableControllers("collector", "collector-discovery", "policy")
+		original := map[string]string{"team": "none"}
+		env.addRemoteCollector("edge", map[string]string{"os": "linux"}, original)
+		policy := env.newPolicy("linux", []string{"os=linux"}, map[string]string{"team": "a", "tier": "1"})
+		env.create(ctx, policy)
+		env.createDiscovery(ctx)
+		env.startManager(ctx)
+		eventually(env, env.remoteAttributes("edge")).Should(Equal(policy.Spec.Attributes))
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
+
+		deleted, lists := env.getCollector(ctx, "edge"), env.fleet.Count(listCollectors)
+		Expect(cluster.Client.Delete(ctx, deleted)).To(Succeed())
+		eventually(env, func() *fleetmanagementv1alpha1.Collector { return env.getCollector(ctx, "edge") }).
+			Should(And(Not(BeNil()), HaveField("UID", Not(Equal(deleted.UID)))))
+		eventually(env, env.remoteAttributes("edge")).Should(Equal(policy.Spec.Attributes))
+		Expect(env.fleet.Count(listCollectors)).To(Equal(lists))
+
+		By("restoring the original attributes if no discovery imports the collector again")
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
+		Expect(cluster.Client.Delete(ctx, env.discovery)).To(Succeed())
+		Expect(cluster.Client.Delete(ctx, env.getCollector(ctx, "edge"))).To(Succeed())
+		eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
+		Expect(env.remoteAttributes("edge")()).To(Equal(original))
+	})
+
 	It("keeps a Collector if its collector is missing from the list response but is found by ID", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(3)...)
