@@ -67,12 +67,7 @@ func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, 
 	if stalled := StalledCondition(sync); stalled != nil {
 		blocked = stalled.LastTransitionTime.Time
 	}
-	before := current
-	if hasAppliedRecords { // newly selected collectors count as if they had their attributes already
-		before = maps.Clone(p.Desired)
-		maps.Copy(before, current)
-	}
-	p.Removal = NewRemoval(before, p.Desired, int(ptr.Deref(sync.Spec.MaxShrinkPercent, DefaultMaxShrinkPercent)), blocked)
+	p.Removal = NewRemoval(current, p.Desired, int(ptr.Deref(sync.Spec.MaxShrinkPercent, DefaultMaxShrinkPercent)), blocked)
 	isApproved := sync.Annotations[fleetmanagementv1alpha1.AnnotationApproveRemoval] == p.Removal.Token ||
 		sync.Spec.AllowEmptyResults && p.HasNewRecords && state.Records.Count == 0
 	p.NeedsApproval = p.Removal.IsLarge && !isApproved

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
 // repeatAttributes assigns the same attributes to n collectors.
@@ -66,6 +68,31 @@ func TestLargeRemovalsAreDetected(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			removal := NewRemoval(test.before, test.after, test.maxPercent, noon)
 			NewWithT(t).Expect(removal.IsLarge).To(Equal(test.isLarge), "%+v", removal)
+		})
+	}
+}
+
+func TestNewlySelectedCollectorsDoNotHideALargeRemoval(t *testing.T) {
+	for name, isApplied := range map[string]bool{"new records": false, "applied records": true} {
+		t.Run(name, func(t *testing.T) {
+			sync := &fleetmanagementv1alpha1.ExternalAttributeSync{}
+			records := &Records{Count: 100, Attributes: repeatAttributes(100, attrs{"team": "x"})}
+			state := NewState(sync)
+			state.RecordFetch(sync, Schedule{}, noon, records, nil)
+			state.Applied = isApplied
+
+			// The selector was inverted.
+			current := repeatAttributes(20, attrs{"team": "x"})
+			selected := map[string]bool{}
+			for id := range records.Attributes {
+				selected[id] = current[id] == nil
+			}
+
+			plan := NewPlan(sync, state, current, selected, noon)
+			g := NewWithT(t)
+			g.Expect(plan.NeedsApproval).To(BeTrue())
+			g.Expect(plan.Assigned).To(Equal(current))
+			g.Expect([]int{plan.Removal.LosingAll, plan.Removal.Collectors}).To(Equal([]int{20, 20}))
 		})
 	}
 }

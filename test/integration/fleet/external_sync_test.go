@@ -418,6 +418,8 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.countFetches()).To(Equal(2))
 		Expect(env.remoteAttributes(collectorID(2))()).To(BeEmpty(), "the selector does not match the collector")
 		patch(ctx, env.newSync("cmdb"), `{"spec": {"selector": {"matchers": ["env=prod"]}}}`)
+		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("False/Stalled 2"), "every collector that has the attribute would lose it")
+		patch(ctx, env.newSync("cmdb"), `{"spec": {"maxShrinkPercent": 100}}`)
 		eventually(env, env.remoteAttributes(collectorID(2))).Should(Equal(map[string]string{"team": "x"}))
 		eventually(env, env.countCollectorsWithTeam).Should(Equal(1))
 		Expect(env.countFetches()).To(Equal(2))
