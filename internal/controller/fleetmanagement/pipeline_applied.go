@@ -44,6 +44,13 @@ func (s *PipelineSyncer) updateApplied(ctx context.Context, p *fleetmanagementv1
 	counts, applied := rollout.Report(live, counts)
 	s.hideErrors(ctx, p, counts, &applied)
 
+	// A rejection is more urgent than drift, which has a condition of its own.
+	reportsErrors := rollout.HasErrors(counts) && applied.Status != metav1.ConditionTrue
+	if isDrifted(p) && !reportsErrors && !pipelines.RunsAlike(s.desiredPipeline(p), live) {
+		applied.Status, applied.Reason = metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonRemoteModified
+		applied.Message = "The collectors do not run the spec, because the pipeline in Fleet Management differs from it. See the Drifted condition."
+	}
+
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied)
 	isSameResult := last != nil && last.Status == applied.Status && last.Reason == applied.Reason && last.ObservedGeneration == p.Generation
 	if isSameResult && !rollout.Differ(stored, counts) {
@@ -61,6 +68,10 @@ func (s *PipelineSyncer) updateApplied(ctx context.Context, p *fleetmanagementv1
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, fleetmanagementv1alpha1.ReasonErrorsUnattributed,
 			"One or more collectors rejected their configuration, possibly because of another pipeline. See status.collectors.unattributedErrors.")
 	}
+}
+
+func isDrifted(p *fleetmanagementv1alpha1.Pipeline) bool {
+	return meta.IsStatusConditionTrue(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 }
 
 // listTimes returns the times of the last lists, and reports whether both exist.

@@ -172,10 +172,16 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 		s.forgetErrors(p)
 	}
 
-	if err == nil && cmp.Or(result.Status, metav1.ConditionTrue) == metav1.ConditionTrue {
+	if err != nil {
+		return result, err
+	}
+
+	// Drift outdates the last result even if it also keeps the Pipeline from being ready.
+	isReady := cmp.Or(result.Status, metav1.ConditionTrue) == metav1.ConditionTrue
+	if isReady || isDrifted(p) {
 		s.updateApplied(ctx, p)
 	}
-	return result, err
+	return result, nil
 }
 
 // syncPipeline reconciles p against the inventory. In most cases, this takes no more than one request to Fleet Management.

@@ -85,6 +85,12 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
+// RunsAlike reports whether two pipelines give the same configuration to the same collectors. Their names and sources can differ.
+func RunsAlike(want, live fleetclient.Pipeline) bool {
+	want.Name, want.Source = live.Name, nil
+	return len(Diff(want, live)) == 0
+}
+
 // normalizeContents normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be
 // parsed, normalizeContents only trims the surrounding whitespace.
 func normalizeContents(p fleetclient.Pipeline) string {

@@ -639,6 +639,35 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 3, 0, 0, 0}))
 	})
 
+	DescribeTable("do not make a drifted Pipeline Applied", Label("scenario"), func(ctx SpecContext, edit func(*environment), ready, want string) {
+		env := start(ctx)
+		env.patchPipeline(ctx, "web", `{"spec": {"driftPolicy": "Warn"}}`)
+		pollCollectors(env)
+		eventually(env, applied(ctx, env)).Should(Equal("True/Applied"))
+
+		edit(env)
+		eventually(env, func() string { pollCollectors(env); return env.pipelineDrifted(ctx, "web")() }).Should(HavePrefix("True/"))
+		env.advanceClock(fleetclient.ReportDelay)
+		pollCollectors(env)
+		Expect(applied(ctx, env)()).To(Equal(want))
+		Expect(env.pipelineReady(ctx, "web")()).To(Equal(ready))
+
+		writes := env.writes()
+		env.restartManager(ctx)
+		pollCollectors(env)
+		Expect(env.writes().Since(writes)).To(BeEmpty())
+
+		env.patchPipeline(ctx, "web", `{"spec": {"driftPolicy": "Correct"}}`)
+		eventually(env, func() string { pollCollectors(env); return applied(ctx, env)() }).Should(Equal("True/Applied"))
+	},
+		Entry("with other contents", func(env *environment) { env.fleet.EditPipeline("web", setContents("example {}")) }, "True/Synced", "False/RemoteModified"),
+		Entry("with matchers that select none", func(env *environment) { env.fleet.EditPipeline("web", setMatchers("env=none")) }, "True/Synced", "False/RemoteModified"),
+		Entry("after a deletion", func(env *environment) { env.fleet.DeletePipeline("web") }, "False/RemoteDeleted", ""),
+		Entry("unless only the name differs", func(env *environment) {
+			env.fleet.EditPipeline("web", func(p *pipelinev1.Pipeline) { p.Name = "renamed" })
+		}, "True/Synced", "True/Applied"),
+	)
+
 	It("are previewed in a dry run of the Pipeline, or of a copy", func(ctx SpecContext) {
 		env := start(ctx)
 		preview := func(name string) string {
