@@ -188,7 +188,8 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	ctx = s.bindStack(ctx, p)
 	if pipelines.IsMirror(p) {
-		return s.syncMirror(ctx, p)
+		result, err := s.syncMirror(ctx, p)
+		return result, asMirrorFault(err)
 	}
 	if err := checkFormerMirror(p); err != nil {
 		return lifecycle.SyncResult{}, err

@@ -35,9 +35,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	p.Status.ManagedElsewhere = nil
 	p.Status.Inherited = false
 	if err := s.Inventory.Ensure(ctx); err != nil {
-		f := *fault.Of(err, "")
-		f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err // checkFormerMirror recognizes mirrors by this reason
-		return lifecycle.SyncResult{}, &f
+		return lifecycle.SyncResult{}, err
 	}
 	if controllerutil.ContainsFinalizer(p, fleetmanagementv1alpha1.PipelineFinalizer) {
 		if err := s.rereadPipeline(ctx, p); err != nil {
@@ -76,6 +74,18 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 		}, nil
 	}
 	return lifecycle.SyncResult{}, s.copySpec(ctx, p, live)
+}
+
+// asMirrorFault gives any error from syncMirror the reason by which wasMirror recognizes a mirror. It keeps the message and the kind of
+// retry, and returns nil if err is nil.
+func asMirrorFault(err error) error {
+	if err == nil {
+		return nil
+	}
+
+	f := *fault.Of(err, "")
+	f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err
+	return &f
 }
 
 // checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to "adopt". Without this check,
@@ -132,7 +142,7 @@ func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha
 	o.SetName(p.Name)
 	o.SetUID(p.UID) // without the UID, a mirror that was just deleted would be recreated
 	if err := s.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), mirrorOwner, client.ForceOwnership); err != nil {
-		f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Err: fmt.Errorf("cannot copy the pipeline from Fleet Management into the spec: %w", err)}
+		f := &fault.Fault{Err: fmt.Errorf("cannot copy the pipeline from Fleet Management into the spec: %w", err)}
 		if apierrors.IsInvalid(err) || apierrors.IsRequestEntityTooLargeError(err) {
 			f.Kind, f.Err = fault.Terminal, fmt.Errorf("the API server rejected the imported spec (fix the pipeline in Grafana): %w", err)
 		}

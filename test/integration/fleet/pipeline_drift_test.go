@@ -257,6 +257,17 @@ var _ = Describe("A read-only Pipeline", Label("scenario"), func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/MirrorEdited"))
 	})
 
+	It("does not manage its pipeline again if the import mode is removed after a failed write", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.startManager(ctx)
+		env.createSyncedPipelines(ctx, env.newPipeline("one"))
+		env.fleet.Fail(fleetserver.Rule{Procedure: "UpdatePipeline", Respond: fleetserver.ConnectError(connect.CodeInternal, "unavailable")})
+		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationImportMode+`": "read-only"}}}`)
+		eventually(env, env.pipelineReady(ctx, "one")).Should(HavePrefix("False/"))
+		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
+		Expect(env.pipelineReady(ctx, "one")()).To(Equal("False/MirrorEdited"))
+	})
+
 	DescribeTable("does not adopt its pipeline if both annotations are removed", func(ctx context.Context, update string) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing")

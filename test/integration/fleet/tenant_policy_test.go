@@ -292,9 +292,27 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 			env.newPipeline("allowed", readOnly(env.addRemotePipeline("allowed", setMatchers("team=a")))))
 		env.startManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "allowed")).Should(Equal("True/ReadOnly"))
-		eventually(env, env.pipelineReady(ctx, "denied")).Should(Equal(tenantForbidden))
+		eventually(env, env.pipelineReady(ctx, "denied")).Should(Equal("False/ReadOnly"))
+		Expect(env.pipelineMessage(ctx, "denied")).To(ContainSubstring("TenantPolic"))
 		Expect(env.getPipeline(ctx, "allowed").Spec.Contents).To(Equal(contents))
 		Expect(env.getPipeline(ctx, "denied").Spec.Contents).To(Equal("// nothing\n"))
+	})
+
+	It("does not adopt the original of a forbidden copy if the import mode is removed", func(ctx SpecContext) {
+		env.addRemotePipeline("one")
+		env.startManager(ctx)
+		env.create(ctx, env.newPipeline("one", withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)))
+		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
+		policy := env.newTenantPolicy("p")
+		env.create(ctx, policy)
+		eventually(env, env.pipelineReady(ctx, "one")).Should(HavePrefix("False/"))
+
+		env.expectNoPipelineWrites(func() {
+			env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
+			Expect(cluster.Client.Delete(ctx, policy)).To(Succeed())
+			env.pollPipelines()
+		})
+		Expect(env.pipelineReady(ctx, "one")()).To(Equal("False/MirrorEdited"))
 	})
 })
 
