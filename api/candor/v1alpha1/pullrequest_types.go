@@ -433,7 +433,7 @@ type PullRequestStatus struct {
 	NeedsLabels bool `json:"needsLabels,omitempty"`
 
 	// nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
-	// value.
+	// value. An update that waits for a staging cluster also reads Git at each poll interval before that time.
 	// +optional
 	NextCheckTime metav1.Time `json:"nextCheckTime,omitzero"`
 

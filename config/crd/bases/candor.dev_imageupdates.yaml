@@ -2832,7 +2832,7 @@ spec:
                   nextCheckTime:
                     description: |-
                       nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
-                      value.
+                      value. An update that waits for a staging cluster also reads Git at each poll interval before that time.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
