@@ -83,6 +83,7 @@ func listStepCases() []stepCase {
 	advice = "advice: {action: $, message: " + storedRemedy + "}, "
 	each(advice+withCondition("Ready", "False", "Scanning"), nextstep.NeedsPerson, "ApproveInstallPlan UpdateOperator")
 	each(advice+withCondition("Ready", "True", "NoCandidates"), nextstep.Waiting, "AwaitFix")
+	each(advice+withCondition("Ready", "True", "NoCandidates"), nextstep.NeedsPerson, "Mitigate")
 	each(withProposal+advice+withCondition("PullRequest", "False", "OriginNotFound"), nextstep.NeedsPerson, "Restart")
 
 	git := withProposal + withCondition("PullRequest", "False", "$")
@@ -179,7 +180,7 @@ func storeStatuses(t *testing.T, images, statuses []string, exploited ...string)
 		name, tag, _ := strings.Cut(name, ":")
 		f := new(newFinding(name, "CRITICAL"))
 		entries := []findings.Entry{{ID: "CVE-1", Rank: findings.Critical, Package: "xz"}, {ID: "CVE-2", Rank: findings.High, Package: "tar"}}
-		if !strings.Contains(status, "AwaitFix") {
+		if !strings.Contains(status, "AwaitFix") && !strings.Contains(status, "Mitigate") {
 			entries[0].Fixed, entries[1].Fixed = "2", "2"
 		}
 		scan := history.Scan{Entries: entries, Unsuppressed: entries, Filter: policy.Filter{MinRank: findings.High}, HasVersions: true}

@@ -33,7 +33,7 @@ type happening struct {
 // pullRequestRows has the name of the row for each state of a pull request, and its text, which takes the version.
 var pullRequestRows = map[candorv1alpha1.PullRequestState]struct{ name, format string }{
 	candorv1alpha1.PullRequestOpen:     {"Proposed", "A pull request proposed %s."},
-	candorv1alpha1.PullRequestMerged:   {"Merged", "The pull request for %s was merged."},
+	candorv1alpha1.PullRequestMerged:   {"Merged", "Candor noticed that the pull request for %s was merged."}, // this can follow the deployment
 	candorv1alpha1.PullRequestReverted: {"Reverted", "A user reverted the pull request for %s."},
 	candorv1alpha1.PullRequestDeclined: {"Declined", "A user closed the pull request for %s."},
 	candorv1alpha1.PullRequestClosed:   {"Closed", "Candor closed the pull request for %s, because it was obsolete."},
