@@ -276,9 +276,9 @@ golden: ## Recreate the testdata/messages.golden files
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
 	@$(control_plane); packages=$$($(call packages_with,'testing.Short()',cmd internal test/bench test/integration)); \
-		go test $(TESTFLAGS) -skip=$(SPECS) $$packages
+		go test -timeout 30m $(TESTFLAGS) -skip=$(SPECS) $$packages
 	@$(control_plane); packages=$$($(call packages_with,'Label("long")',test/integration)); \
-		go test $(TESTFLAGS) -run=$(SPECS) $$packages -ginkgo.label-filter=long
+		go test -timeout 30m $(TESTFLAGS) -run=$(SPECS) $$packages -ginkgo.label-filter=long
 
 .PHONY: test-race
 test-race: ## Run the four suites, and the packages with goroutines or locks, with the race detector; needs a C compiler

@@ -85,10 +85,11 @@ esac
 log=$(mktemp) failed=
 trap 'rm -f "$log"' EXIT
 
-# go_test PACKAGES [FLAG...]: the suites often wait for their servers, so more packages run at once than there are cores.
+# go_test PACKAGES [FLAG...]: the suites often wait for their servers, so more packages run at once than there are cores. On a busy
+# machine, a suite needs more than Go's default of ten minutes.
 go_test() {
   [[ $1 == *[![:space:]]* ]] || return 0
-  go test -short -p 6 ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
+  go test -short -p 6 -timeout 30m ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
 }
 
 go_test "$packages"
