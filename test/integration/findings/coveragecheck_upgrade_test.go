@@ -55,6 +55,8 @@ var _ = Describe("The coverage provider after an upgrade", func() {
 			scanOn(ctx, lost[i], "9.6", "CVE-2026-1")
 		}
 		p.WaitForStatus(ctx, HaveField("Sinks", And(HaveLen(2), HaveEach(HaveField("SummaryTime", Not(BeZero()))))))
+		// A first check can have seen only some Pods. The counts then change one grace period after the next check.
+		Advance(ctx, coverageInterval)
 		Advance(ctx, Options.EvidenceGrace+coverageInterval)
 		p.WaitForStatus(ctx, HaveField("Coverage", haveCoverage(12, 12)))
 
