@@ -5,6 +5,7 @@ package lifecycle
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -31,34 +32,34 @@ func TestNoTimerLastsForMonths(t *testing.T) {
 		"any other timer is short":  {lifetime: maxRequeueDelay},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			g.SetDefaultEventuallyTimeout(time.Minute)
-			c := clocktesting.NewFakeClock(time.Unix(0, 0))
-			options := NewOptions(c, 1, func(r reconcile.Request) string { return r.Namespace })
-			queue := options.NewQueue("", workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]()).(fairQueue[reconcile.Request])
-			t.Cleanup(queue.ShutDown)
+			synctest.Test(t, func(t *testing.T) {
+				g := NewWithT(t)
+				c := clocktesting.NewFakeClock(time.Unix(0, 0))
+				options := NewOptions(c, 1, func(r reconcile.Request) string { return r.Namespace })
+				queue := options.NewQueue("", workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]()).(fairQueue[reconcile.Request])
+				t.Cleanup(queue.ShutDown)
 
-			// next returns the first request after a period. The queue's heartbeat makes up for a timer that was set during the step.
-			next := func(period time.Duration) reconcile.Request {
-				c.Step(period)
-				g.Eventually(func() int {
-					c.Step(time.Second)
-					return queue.Len()
-				}).ShouldNot(BeZero())
-				first, _ := queue.Get()
-				queue.Done(first)
-				return first
-			}
+				// next returns the first request after a period. The queue must have stored its timers before the clock moves.
+				next := func(period time.Duration) reconcile.Request {
+					synctest.Wait()
+					c.Step(period)
+					synctest.Wait()
+					g.Expect(queue.Len()).NotTo(BeZero())
+					first, _ := queue.Get()
+					queue.Done(first)
+					return first
+				}
 
-			queue.AddWithOpts(priorityqueue.AddOpts{After: retention}, request)
-			if test.isDeleted {
-				endTimer(t.Context(), event.DeleteEvent{Object: object}, queue)
-			}
-			g.Expect(next(test.lifetime)).To(Equal(request))
+				queue.AddWithOpts(priorityqueue.AddOpts{After: retention}, request)
+				if test.isDeleted {
+					endTimer(t.Context(), event.DeleteEvent{Object: object}, queue)
+				}
+				g.Expect(next(test.lifetime)).To(Equal(request))
 
-			later := reconcile.Request{NamespacedName: client.ObjectKey{Name: "later"}}
-			queue.AddAfter(later, retention+time.Hour)
-			g.Expect(next(retention+time.Hour)).To(Equal(later), "no timer has remained")
+				later := reconcile.Request{NamespacedName: client.ObjectKey{Name: "later"}}
+				queue.AddAfter(later, retention+time.Hour)
+				g.Expect(next(retention+time.Hour)).To(Equal(later), "no timer has remained")
+			})
 		})
 	}
 }
