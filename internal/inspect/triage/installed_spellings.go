@@ -24,8 +24,8 @@ var (
 	pinnedPackage = regexp.MustCompile(`^([^=]+?)(@|=+)((?:v|go)?\d[^@]*)$`)
 	// versionInName matches the version after the name in that of a file or an RPM, as in log4j-core-2.14.1.jar and openssl-1:3.0.7-27.el9.
 	versionInName = regexp.MustCompile(`^[-_]((?:\d+:)?v?(?:\d+(?:\.\d+)+(?:-r?\d+)?|\d+-r?\d+|\d{4,}))`)
-	// joinedVersion matches a name that has lost the sign before its version, as chalk5.6.1 has.
-	joinedVersion = regexp.MustCompile(`^(.*[a-z])(\d+(?:\.\d+)+)$`)
+	// joinedVersion matches the rest of a word that has lost the sign before its version, as chalk5.6.1 and urllib31.26.4 have.
+	joinedVersion = regexp.MustCompile(`^v?\d+(\.\d+)+$`)
 	// shortRange matches 1.82.7-8, which is a range in an advisory about a library, and a revision in a distribution.
 	shortRange = regexp.MustCompile(`^v?((?:\d+\.)+)(\d+)-(\d+)$`)
 	mavenType  = regexp.MustCompile(`^(jar|war|ear|aar|pom|bundle)$`)
@@ -174,10 +174,12 @@ func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 	}
 
 	var readings []wantedPackage
-	if parts := joinedVersion.FindStringSubmatch(file); parts != nil {
-		readings = append(readings, wantedPackage{name: parts[1], version: parts[2], ecosystem: w.ecosystem})
-	}
 	for end := 1; end < len(file); end++ {
+		followsSign := strings.ContainsAny(file[end-1:end], "-_.")
+		if !followsSign && joinedVersion.MatchString(file[end:]) {
+			readings = append(readings, wantedPackage{name: file[:end], version: file[end:], ecosystem: w.ecosystem})
+		}
+
 		parts := versionInName.FindStringSubmatch(file[end:])
 		if parts == nil {
 			continue

@@ -93,6 +93,7 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 		"log4j-core:jar:2.14.1": {log4j}, "log4j-core:jar:2.14.1:compile": {log4j}, "log4j-core:jar:2.17.0": nil,
 		"ctrl-tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "tinycolor-4.1.1.tgz": {"@ctrl/tinycolor"}, "aws-sdk-8.17.0.tgz": {"aws-sdk"},
 		"ctrl-tinycolor-4.1.0.tgz": nil, "other-tinycolor-4.1.1.tgz": nil, "ws8.17.0": {"ws"}, "ws8.16.0": nil,
+		"wsv8.17.0": {"ws"}, "liblzma55.6.0": {lzma}, "liblzma55.6.1": nil,
 
 		"log4j2": {log4j}, "Apache Log4j2 2.14.1": {log4j}, "apache-log4j-2.14.1-bin.tar.gz": {log4j}, "ws 8.16.0 & 8.17.0": {"ws"},
 		"pip/typing_extensions": {"typing_extensions"}, "pip/ws": nil,
