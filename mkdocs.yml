@@ -125,6 +125,7 @@ nav:
   - Enable the receiver with OLM: guides/findings/enable-receiver.md
 - Fleet Management:
   - Tutorial: get-started/fleet-management.md
+  - Enable Fleet Management with OLM: operations/olm-fleet.md
   - Import pipelines and collectors: guides/fleet/discovery.md
   - Move pipelines to Git: guides/fleet/move-to-git.md
   - Create a pipeline: guides/fleet/pipelines.md
@@ -139,6 +140,9 @@ nav:
   - Let a team set attributes: guides/fleet/team-attributes.md
 - Operations:
   - Troubleshooting: operations/troubleshooting.md
+  - Change a setting: operations/settings.md
+  - Change the manager's Pod: operations/manager-pod.md
+  - Trust a private CA: operations/private-cas.md
   - Upgrade: operations/upgrade.md
   - Downgrade: operations/downgrade.md
   - Install from OpenShift's console: operations/olm-console.md

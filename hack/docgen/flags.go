@@ -44,7 +44,7 @@ func flagsPage() (string, error) {
 		return "", fmt.Errorf("commonFlags lists flags that do not exist: %q", missing)
 	}
 	return fmt.Sprintf(`Every flag except --version has a corresponding environment variable. If you set both a flag and its variable,
-the flag takes precedence. Both take precedence over the [settings ConfigMap](../operations/install.md#change-a-setting).
+the flag takes precedence. Both take precedence over the [settings ConfigMap](../operations/settings.md).
 Durations require a unit, for example 90s, 2h or 720h.
 If a value is invalid or a flag is unknown, the manager exits with code 2. Unknown environment variables that start with CANDOR_ are
 logged and ignored.

@@ -151,11 +151,11 @@ func readScripts(page, heading string) []string {
 	return scripts
 }
 
-// changeSettings follows install.md to change the manager's settings. Each setting is a line of YAML.
+// changeSettings follows settings.md to change the manager's settings. Each setting is a line of YAML.
 func changeSettings(ctx context.Context, namespace string, settings ...string) {
 	GinkgoHelper()
 	const example = `CANDOR_NOTIFICATION_ALLOW_CIDRS: "10.20.0.0/16"`
-	script := documentedScripts("install", "Change a setting")[0]
+	script := documentedScripts("settings", "2. Set the key, and restart the manager")[0]
 	Expect(script).To(ContainSubstring(example))
 	runShell(ctx, strings.NewReplacer(example, strings.Join(settings, "\n  "), system, namespace).Replace(script))
 }

@@ -157,7 +157,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		team := followToPullRequest(ctx)
 
 		By("raising the memory limit")
-		reader.run(ctx, documentedScripts("install", "Change the manager's Pod")[0])
+		reader.run(ctx, documentedScripts("manager-pod", "1. Make the change")[0])
 		memoryLimit := func(ctx context.Context) string {
 			return kubectl(ctx, "-n", system, "get", deployment, "-o", "jsonpath={.spec.template.spec.containers[0].resources.limits.memory}")
 		}

@@ -127,13 +127,12 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(try("create --dry-run=server")).To(beCreated)
 
 		By("granting the permission as the guide does")
-		commands := documentedScripts("olm", "Enable Fleet Management")
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "clusterrolebinding", "candor-fleet-admins", "--ignore-not-found")
 		})
-		runShell(ctx, commands[0])
+		runShell(ctx, documentedScripts("olm-fleet", "1. Grant access")[0])
 		Eventually(try).WithArguments("create --as=ines --as-group=fleet-admins").Should(beCreated)
-		Expect(run(ctx, "bash", "-euc", commands[1])).To(ContainSubstring(team))
+		Expect(run(ctx, "bash", "-euc", documentedScripts("olm-fleet", "2. Review the existing resources")[0])).To(ContainSubstring(team))
 		Expect(try("label team=a --as=jane")).To(beDenied)
 		Expect(try("delete --as=jane")).To(beDenied)
 

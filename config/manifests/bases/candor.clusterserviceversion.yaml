@@ -2095,8 +2095,8 @@ spec:
     In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
     RHACS, change the `providers` in the form.
 
-    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/main/docs/operations/install.md#change-a-setting) and
-    [trust its CA](https://github.com/candor-dev/candor/blob/main/docs/operations/install.md#private-cas), or
+    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/main/docs/operations/settings.md) and
+    [trust its CA](https://github.com/candor-dev/candor/blob/main/docs/operations/private-cas.md), or
     [supply the lists as files](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/prioritize.md#without-internet-access). On OpenShift, Candor
     gets the cluster's proxy settings, and the bundle in OpenShift's catalog trusts the cluster's CAs.
 
@@ -2127,7 +2127,7 @@ spec:
     The [permissions reference](https://github.com/candor-dev/candor/blob/main/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default, because only the admission policies keep users with the `edit` role from reconfiguring
-    a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
+    a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm-fleet.md) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:

@@ -8,6 +8,7 @@ excludedPages:
 - docs/guides/findings/staging.md # requires a second environment; test/demo and test/integration/fixes
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
 - docs/operations/olm.md       # olm_test.go and olm_guide_test.go
+- docs/operations/olm-fleet.md # olm_test.go
 - docs/get-started/setup.md    # olm_guide_test.go and scan_tutorial_test.go
 - docs/operations/backup.md    # backup_test.go and test/integration/fixes
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
@@ -70,7 +71,7 @@ prelude: |
   uninstall_chart() { kubectl delete $MANAGER --cascade=foreground; helm uninstall candor -n candor-system; }
   # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
   refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
-  # change_settings follows the recipe in install.md, to which the pages link. It reads the settings as YAML from standard input.
+  # change_settings follows the recipe in settings.md, to which the pages link. It reads the settings as YAML from standard input.
   change_settings() {
     kubectl get configmap candor-settings -n candor-system || kubectl create configmap candor-settings -n candor-system
     kubectl patch configmap candor-settings -n candor-system --patch "$(echo data:; sed 's/^/  /')"
@@ -437,13 +438,22 @@ pages:
   before:
     helm install candor charts: kubectl delete $MANAGER --cascade=foreground
     make deploy: uninstall_chart
-    create configmap candor-trusted-ca: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
   replace:
     go install: GOBIN=$WORK/path go install -C "$ROOT"
     helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed
-  after: |
-    kubectl rollout status $MANAGER --timeout=3m # the page has added a second replica
-    output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
-    output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
+
+- files: docs/operations/settings.md
+  replace:
+    kubectl logs: eventually output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs
+
+- files: docs/operations/private-cas.md
+  before:
+    kubectl create: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
+    kubectl logs: kubectl rollout restart $MANAGER; wait_for_rollout # this manager sends no requests
+  replace:
+    kubectl logs: eventually output_contains "Loaded a CA bundle" kubectl logs
+
+- files: docs/operations/manager-pod.md
+  after: kubectl rollout status $MANAGER --timeout=3m # the page has added a second replica
 
 - files: docs/operations/certificates.md

@@ -127,7 +127,7 @@ func (m *move) follow(ctx context.Context, headings ...string) {
 	Expect(err).NotTo(HaveOccurred())
 	for _, heading := range headings {
 		var block docs.Block
-		Expect(blocks).To(ContainElement(HaveField("Heading", heading), &block))
+		Expect(blocks).To(ContainElement(And(HaveField("Heading", heading), HaveField("Language", "shell")), &block))
 		script := block.Script()
 		if heading == "Restore" {
 			script = "cd " + m.backup + "\n" + script
