@@ -92,6 +92,7 @@ nav:
   - Suppress a Finding: guides/findings/suppress.md
   - Import an ignore file: guides/findings/import-ignore-file.md
   - Apply an OpenVEX document: guides/findings/vex.md
+  - Export your decisions as OpenVEX: guides/findings/vex-export.md
   - Explain Findings with an LLM: guides/findings/explain.md
   - Limit the cost of explanations: guides/findings/llm-budget.md
 - Fix:
@@ -110,6 +111,7 @@ nav:
   - Send alerts to Alertmanager: guides/findings/notify-alertmanager.md
   - Send events to a webhook: guides/findings/notify-webhook.md
   - Send each team its Findings: guides/findings/owners.md
+  - Open Jira tickets: guides/findings/jira.md
   - Get one alert for many clusters: guides/findings/clusters.md
   - Browse the Findings on a web page: guides/findings/ui.md
   - Share the page with your teams: guides/findings/shared-page.md
@@ -117,6 +119,7 @@ nav:
   - Publish Findings to Policy Reporter: guides/findings/policy-reporter.md
 - Scanners:
   - Trivy Operator: guides/findings/trivy.md
+  - Find containers that are not scanned: guides/findings/unscanned.md
   - RHACS: guides/findings/openshift-scanners.md
   - Compliance Operator: guides/findings/compliance-operator.md
   - Kyverno and other policy engines: guides/findings/openreports.md
@@ -143,6 +146,7 @@ nav:
   - Change a setting: operations/settings.md
   - Change the manager's Pod: operations/manager-pod.md
   - Trust a private CA: operations/private-cas.md
+  - Allow Candor to read a Secret: operations/allow-secret.md
   - Upgrade: operations/upgrade.md
   - Downgrade: operations/downgrade.md
   - Install from OpenShift's console: operations/olm-console.md

@@ -59,7 +59,7 @@ func providerPurposes() map[string]string {
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has the following permissions.\n\n" +
 		"The manager can read only the Secrets that this page names, in its own namespace. For any other Secret,\n" +
-		"[create a Role](../operations/security.md#allow-candor-to-read-a-secret).\n"
+		"[create a Role](../operations/allow-secret.md).\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
 	if err != nil {
 		return "", err

@@ -4,6 +4,7 @@
 # Pages that docs_test.go does not run.
 excludedPages:
 - docs/guides/findings/owners.md # test/integration/tickets
+- docs/guides/findings/jira.md # test/integration/tickets
 - docs/guides/findings/clusters.md # test/integration/clusters
 - docs/guides/findings/staging.md # requires a second environment; test/demo and test/integration/fixes
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
@@ -78,7 +79,7 @@ prelude: |
     kubectl delete pod -n candor-system -l app.kubernetes.io/name=candor,control-plane=controller-manager
     wait_for_rollout
   }
-  # allow_secret NAMESPACE NAME follows the recipe in security.md, to which the guides link.
+  # allow_secret NAMESPACE NAME follows the recipe in allow-secret.md, to which the guides link.
   allow_secret() {
     kubectl -n "$1" create role "read-$2" --verb=get --resource=secrets --resource-name="$2"
     kubectl -n "$1" create rolebinding "read-$2" --role="read-$2" --serviceaccount=candor-system:candor-controller-manager
@@ -154,6 +155,8 @@ pages:
   after: |
     kubectl scale deployment web -n team-a --replicas=1
     scan checkout
+
+- files: docs/guides/findings/unscanned.md
 
 - files: docs/guides/findings/trivy.md
   after: kubectl delete cronjob mesh-proxy -n default
@@ -275,6 +278,8 @@ pages:
     kubectl candor import: echo CVE-2023-38545 > .trivyignore
 
 - files: docs/guides/findings/vex.md
+
+- files: docs/guides/findings/vex-export.md
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
@@ -303,7 +308,9 @@ pages:
 
 - files: docs/guides/findings/argocd-hub.md
 
-- files: docs/operations/security.md
+- files: docs/operations/allow-secret.md
+  replace:
+    kubectl auth: eventually kubectl auth
 
 - files: docs/get-started/fleet-management.md
   before:

@@ -38,7 +38,6 @@ import (
 )
 
 const (
-	guide     = "../../../docs/guides/findings/owners.md"
 	namespace = "team-a"
 	// existingRoute is like one of OpenShift's default routes. It would take the alerts of CRITICAL Findings if it came first.
 	existingRoute = "  - receiver: Critical\n    matchers: ['severity = critical']\n"
@@ -59,7 +58,7 @@ func TestTickets(t *testing.T) {
 	suite.Run(t, "Owners and tickets")
 }
 
-// installation holds everything that the guide assumes.
+// installation holds everything that the guides assume.
 type installation struct {
 	cluster  *suite.Cluster
 	manager  *suite.Manager
@@ -70,7 +69,7 @@ type installation struct {
 	jira     *jiraserver.Server
 	// alertmanager is the address of Alertmanager, and dir holds its files and the kubeconfig file.
 	alertmanager, dir string
-	// blocks holds the guide's code blocks by heading, with the test's addresses and with intervals of seconds.
+	// blocks holds the guides' code blocks by heading, with the test's addresses and with intervals of seconds.
 	blocks map[string][]docs.Block
 }
 
@@ -88,7 +87,9 @@ func install(ctx context.Context) *installation {
 	in.alertmanager = listener.Addr().String()
 	Expect(listener.Close()).To(Succeed())
 
-	blocks, err := docs.ReadBlocks(guide)
+	owners, err := docs.ReadBlocks("../../../docs/guides/findings/owners.md")
+	Expect(err).NotTo(HaveOccurred())
+	tickets, err := docs.ReadBlocks("../../../docs/guides/findings/jira.md")
 	Expect(err).NotTo(HaveOccurred())
 	replacer := strings.NewReplacer("https://hooks.slack.com/services/", in.slack.URL(sinkserver.Slack, "channel-"),
 		// Alertmanager recognizes Jira Cloud by an address that the imitation does not have.
@@ -96,7 +97,7 @@ func install(ctx context.Context) *installation {
 		"/etc/alertmanager/jira-token", in.write("token", "api-token"),
 		"alertmanager-operated.monitoring.svc:9093", in.alertmanager, "group_wait: 1m", "group_wait: 1s", "group_interval: 5m", "group_interval: 1s")
 	in.blocks = map[string][]docs.Block{}
-	for _, b := range blocks {
+	for _, b := range slices.Concat(owners, tickets) {
 		b.Text = replacer.Replace(b.Text)
 		in.blocks[b.Heading] = append(in.blocks[b.Heading], b)
 	}
@@ -239,11 +240,11 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	}
 
 	By("notifying each team")
-	in.follow(ctx, "Name the label")
+	in.follow(ctx, "1. Name the label")
 	Expect(in.run(ctx, "kubectl get operatingpolicy default -o jsonpath={.spec}")).To(ContainSubstring("allowedGitHosts"))
-	in.follow(ctx, "Notify each team")
+	in.follow(ctx, "3. Notify each team")
 	Eventually(in.findings).WithContext(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Status.DueTime", Not(BeZero())))))
-	Expect(in.follow(ctx, "List a team's Findings")).To(And(match.Substrings("checkout", "refunds"), Not(ContainSubstring("indexer"))))
+	Expect(in.follow(ctx, "2. List a team's Findings")).To(And(match.Substrings("checkout", "refunds"), Not(ContainSubstring("indexer"))))
 	Eventually(func() []string {
 		in.clock.Step(30 * time.Second)
 		return slices.Concat(in.channel("payments")(), in.channel("search")())
