@@ -68,7 +68,7 @@ export CGO_ENABLED ?= 0
 OPTIMIZED := -trimpath -gcflags=all=-dwarf=false
 # During development, only these dependencies are worth optimizing. Most others are generated clients in which Candor spends no time.
 # Candor's own packages compile in half the time without inlining.
-BUSY_PACKAGES := std k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
+BUSY_PACKAGES := std k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/...
 export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false) \
 	'-gcflags=github.com/candor-dev/...=-l -dwarf=false'
 # The tests of the release and of the guide set RELEASE_GOFLAGS, so that they need not compile all packages again.
@@ -107,8 +107,8 @@ CRANE := $(call tool,crane)
 HELM := $(call tool,helm)
 GREMLINS := $(call tool,gremlins)
 # GitHub's OpenAPI descriptions come from the npm package @octokit/openapi. The checksum is the SHA-256 of its archive.
-GITHUB_OPENAPI_VERSION := 23.0.2
-GITHUB_OPENAPI_CHECKSUM := 71a18407dd5e8464f4e0525daf03deabbe65abd9287d6adc7b5d98f516cd0d0c
+GITHUB_OPENAPI_VERSION := 24.0.0
+GITHUB_OPENAPI_CHECKSUM := 947ca03fcac48ad091aced18dae7a94ad1a75ebcdfa5d6f82dd80b3711e37c8a
 GITHUB_OPENAPI := $(TOOLS)/github-openapi-$(GITHUB_OPENAPI_VERSION)
 
 # Each tool is built as a dependency of another module, so it cannot read its version from the build information.

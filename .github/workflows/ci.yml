@@ -29,7 +29,7 @@ jobs:
         fetch-depth: 0 # verify, test-checks and e2e-kind need earlier commits
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
         cache: false
     - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5

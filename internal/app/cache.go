@@ -4,12 +4,12 @@
 package app
 
 import (
+	"encoding/json/v2"
 	"reflect"
 	"runtime/debug"
 	"strings"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"

@@ -6,12 +6,12 @@ package lifecycle
 import (
 	"bytes"
 	"context"
+	"encoding/json/v2"
 	"fmt"
 	"io"
 	"net/http"
 	"reflect"
 
-	"github.com/go-json-experiment/json"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 

@@ -1,6 +1,6 @@
 module github.com/candor-dev/candor/test/controlplane
 
-go 1.26.0
+go 1.27.0
 
 // These settings match k8s.io/kubernetes so that the binaries behave like the released ones.
 godebug default=go1.25

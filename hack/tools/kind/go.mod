@@ -1,6 +1,6 @@
 module github.com/candor-dev/candor/hack/tools/kind
 
-go 1.26.3
+go 1.27.0
 
 tool sigs.k8s.io/kind
 

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
-	"github.com/google/go-github/v93/github"
+	"github.com/google/go-github/v94/github"
 )
 
 var gitHubServer = Server{
@@ -127,7 +127,8 @@ func newGitHub(t *transport) (Repository, error) {
 	g := &gitHub{Options: t.options, transport: t}
 	var err error
 	g.client, err = github.NewClient(
-		github.WithHTTPClient(t.newClient()), github.WithURLs(new(t.api.String()), nil), github.WithDisableRateLimitCheck())
+		github.WithTransport(t), github.WithTimeout(requestTimeout),
+		github.WithURLs(new(t.api.String()), nil), github.WithDisableRateLimitCheck())
 	return g, err
 }
 
@@ -161,7 +162,7 @@ func (g *gitHub) logIn(ctx context.Context) error {
 	if installation.GetPermissions().GetStatuses() != "" {
 		permissions.Statuses = new("read")
 	}
-	token, _, err = g.client.Apps.CreateInstallationToken(ctx, installation.GetID(), &github.InstallationTokenOptions{
+	token, _, err = g.client.Apps.CreateInstallationToken(ctx, installation.GetID(), github.CreateInstallationTokenRequest{
 		Repositories: []string{g.Name}, Permissions: permissions,
 	})
 	if err == nil && g.AppTokens != nil {

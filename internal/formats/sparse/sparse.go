@@ -7,12 +7,11 @@ package sparse
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // Fields is a tree of selected fields. If a field has no children in the tree, its entire value is selected.

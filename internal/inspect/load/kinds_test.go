@@ -4,10 +4,10 @@
 package load
 
 import (
+	"encoding/json/jsontext"
 	"strings"
 	"testing"
 
-	"github.com/go-json-experiment/json/jsontext"
 	. "github.com/onsi/gomega"
 )
 

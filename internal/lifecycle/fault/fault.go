@@ -50,8 +50,7 @@ func (f *Fault) Unwrap() error { return f.Err }
 
 // Of returns the Fault in err's chain. If there is none, Of wraps err in a Retry fault with the given reason.
 func Of(err error, reason string) *Fault {
-	var f *Fault
-	if errors.As(err, &f) {
+	if f, ok := errors.AsType[*Fault](err); ok {
 		return f
 	}
 	return &Fault{Kind: Retry, Reason: reason, Err: err}

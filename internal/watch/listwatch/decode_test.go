@@ -4,10 +4,10 @@
 package listwatch
 
 import (
+	"encoding/json/jsontext"
 	"strings"
 	"testing"
 
-	"github.com/go-json-experiment/json/jsontext"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 )

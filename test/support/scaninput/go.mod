@@ -1,10 +1,10 @@
 module github.com/candor-dev/candor/test/support/scaninput
 
-go 1.26.5
+go 1.27.0
 
 require (
 	github.com/google/go-containerregistry v0.22.1
-	go.etcd.io/bbolt v1.5.0
+	go.etcd.io/bbolt v1.5.1
 )
 
 require (

@@ -59,8 +59,7 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 	j.Source, http.DefaultTransport = task.Source, j
 	j.summarizer = newSummarizer(task.Versions)
 	last, err := j.renderSource()
-	var refusal *render.Error
-	if errors.As(err, &refusal) {
+	if refusal, ok := errors.AsType[*render.Error](err); ok {
 		return j.output.Encode(render.Message{Error: j.blameUnread(refusal)})
 	}
 	if err != nil {

@@ -69,8 +69,7 @@ func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.Namespac
 		return receiver.Credentials{}, err
 	}
 	credentials, _, err := r.ReadCredentials(ctx, p)
-	var secretErr *secrets.SecretError
-	if errors.As(err, &secretErr) { // the Receiving condition reports the error
+	if _, ok := errors.AsType[*secrets.SecretError](err); ok { // the Receiving condition reports the error
 		return receiver.Credentials{}, nil
 	}
 	return credentials, err

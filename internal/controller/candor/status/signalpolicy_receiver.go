@@ -46,8 +46,7 @@ func (r *SignalPolicyReconciler) checkReceiver(ctx context.Context, p *candorv1a
 		return notReady(candorv1alpha1.ReasonReceiverOff, "The signal receiver is disabled. To enable it, set the manager's --signal-receiver-port flag, for example to 9444.")
 	}
 	_, warning, err := r.Receiver.ReadCredentials(ctx, p)
-	var invalid *secrets.SecretError
-	if errors.As(err, &invalid) {
+	if invalid, ok := errors.AsType[*secrets.SecretError](err); ok {
 		state := notReady(candorv1alpha1.ReasonSecretUnreadable, invalid.Message)
 		state.recheckAfter = secrets.SecretRecheck
 		return state

@@ -28,8 +28,7 @@ func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
 			object := readYAML(t, file)
 			reportType := findReportType(object)
 			report, err := readReport(reportType, object)
-			var drop *findings.Drop
-			if errors.As(err, &drop) {
+			if drop, ok := errors.AsType[*findings.Drop](err); ok {
 				g.Expect(drop.Reason).NotTo(BeEmpty())
 				g.Expect(drop.Detail).NotTo(BeEmpty())
 				t.Logf("dropped: %s", drop)
