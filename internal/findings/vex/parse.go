@@ -7,6 +7,8 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"slices"
@@ -61,8 +63,8 @@ type rawStatement struct {
 	Timestamp       string       `json:"timestamp"`
 }
 
-// identified is a vulnerability or a subcomponent. It must not contain its own type: UnmarshalJSON would read each level again, which
-// takes minutes for a deeply nested document.
+// identified is a vulnerability or a subcomponent. It must not contain its own type: UnmarshalJSONFrom would read each level again,
+// which takes minutes for a deeply nested document.
 type identified struct {
 	ID          string   `json:"@id"`
 	Name        string   `json:"name"`
@@ -72,13 +74,13 @@ type identified struct {
 	} `json:"identifiers"`
 }
 
-// UnmarshalJSON also accepts a string, which documents used before version 0.2.0.
-func (i *identified) UnmarshalJSON(data []byte) error {
-	if data[0] == '"' {
-		return json.Unmarshal(data, &i.ID)
+// UnmarshalJSONFrom also accepts a string, which documents used before version 0.2.0.
+func (i *identified) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	if d.PeekKind() == '"' {
+		return jsonv2.UnmarshalDecode(d, &i.ID)
 	}
 	type plain identified
-	return json.Unmarshal(data, (*plain)(i))
+	return jsonv2.UnmarshalDecode(d, (*plain)(i))
 }
 
 // rawProduct is a product with its subcomponents. In OpenVEX, a subcomponent has none of its own.
@@ -88,17 +90,20 @@ type rawProduct struct {
 	Subcomponents []identified
 }
 
-// UnmarshalJSON accepts the same forms as that of identified.
-func (p *rawProduct) UnmarshalJSON(data []byte) error {
-	if err := p.identified.UnmarshalJSON(data); err != nil || data[0] == '"' {
-		return err
+// UnmarshalJSONFrom accepts the same forms as that of identified.
+func (p *rawProduct) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+	if d.PeekKind() == '"' {
+		return jsonv2.UnmarshalDecode(d, &p.ID)
 	}
 
-	var nested struct {
+	type plain identified
+	var product struct {
+		plain
+
 		Subcomponents []identified `json:"subcomponents"`
 	}
-	err := json.Unmarshal(data, &nested)
-	p.Subcomponents = nested.Subcomponents
+	err := jsonv2.UnmarshalDecode(d, &product)
+	*p = rawProduct{identified(product.plain), product.Subcomponents}
 	return err
 }
 
