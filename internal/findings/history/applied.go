@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
 
 const (
@@ -65,7 +66,7 @@ func (a Applied) Digest() string {
 
 	hash := sha256.New()
 	for _, v := range a.versions() {
-		_, _ = fmt.Fprintf(hash, "%s %q %s %d %s\n", v.Rule, v.Reason, v.ReasonDigest, v.Expiration.Unix(), joinKeys(a[v]))
+		_, _ = fmt.Fprintf(hash, "%s %s %s %d %s\n", v.Rule, stablequote.Quote(v.Reason), v.ReasonDigest, v.Expiration.Unix(), joinKeys(a[v]))
 	}
 	return hex.EncodeToString(hash.Sum(nil)[:8])
 }

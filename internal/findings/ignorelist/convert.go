@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
 
 // Limits of a SuppressionSpec.
@@ -60,7 +61,8 @@ func Convert(list List, images []string, reason string, now time.Time) Conversio
 		if list.Format == FormatGrype && strings.HasPrefix(strings.ToUpper(rule.ID), "GHSA-") {
 			warn("may not match, because Trivy reports the CVE ID if there is one.")
 		}
-		key := fmt.Sprintf("%q %q %q %d %t", spec.Packages, spec.ImageRepositories, spec.Reason, rule.ExpiresAt.Unix(), rule.ID == "")
+		key := fmt.Sprintf("%s %s %s %d %t", stablequote.Quote(spec.Packages), stablequote.Quote(spec.ImageRepositories),
+			stablequote.Quote(spec.Reason), rule.ExpiresAt.Unix(), rule.ID == "")
 		if spec.UntilFixAvailable {
 			key += " unfixed"
 		}

@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
 
 const (
@@ -185,7 +186,7 @@ func NewRemoval(before, after Attributes, maxPercent int, blocked time.Time) Rem
 	hash := sha256.New()
 	_, _ = fmt.Fprintln(hash, blocked.Unix())
 	for _, a := range lost {
-		_, _ = fmt.Fprintf(hash, "%q %q\n", a.id, a.key)
+		_, _ = fmt.Fprintln(hash, stablequote.Quote(a.id), stablequote.Quote(a.key))
 	}
 	r.Token = hex.EncodeToString(hash.Sum(nil))[:tokenLength]
 	return r

@@ -8,9 +8,10 @@ package matcher
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
+
+	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
 
 // MaxLength is the maximum number of characters in a matcher, excluding leading and trailing whitespace.
@@ -60,7 +61,9 @@ func (m Matcher) Matches(value string) bool {
 
 // Canonical returns a normalized form of m that is the same for all equivalent ways of writing the matcher. Use this form in comparisons
 // and messages. The canonical form can exceed MaxLength, so use Text in requests to Fleet Management.
-func (m Matcher) Canonical() string { return quoteName(m.name) + string(m.op) + strconv.Quote(m.value) }
+func (m Matcher) Canonical() string {
+	return quoteName(m.name) + string(m.op) + stablequote.Quote(m.value)
+}
 
 // Text returns the matcher as it was written, except that surrounding whitespace is trimmed and "collector.id" is replaced with
 // CollectorID.
@@ -84,10 +87,10 @@ func CanonicalSet(texts []string) []string {
 func isReserved(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("{}!=~,\\\"'`", r) }
 
 func quoteName(name string) string {
-	if strings.ContainsFunc(name, isReserved) || strings.ContainsFunc(name, isUnprintable) {
-		return strconv.Quote(name)
+	quoted := stablequote.Quote(name)
+	hasEscapes := strings.Contains(quoted, `\`)
+	if hasEscapes || strings.ContainsFunc(name, isReserved) {
+		return quoted
 	}
 	return name
 }
-
-func isUnprintable(r rune) bool { return !strconv.IsPrint(r) }

@@ -171,3 +171,5 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func isUnprintable(r rune) bool { return !strconv.IsPrint(r) }
