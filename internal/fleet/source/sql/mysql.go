@@ -169,6 +169,8 @@ func parseMySQLValue(databaseType string, value any) (any, error) {
 	switch databaseType {
 	case "DECIMAL":
 		return parseDecimal(raw), nil
+	case "UNSIGNED BIGINT": // too large for an int64
+		return strconv.ParseUint(string(raw), 10, 64)
 	case "BIT":
 		return new(big.Int).SetBytes(raw).Uint64(), nil
 	case "TIMESTAMP", "DATETIME":
