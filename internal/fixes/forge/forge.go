@@ -164,7 +164,7 @@ type Options struct {
 	App   *App
 	// Secret names the Secret with the credentials in remedies.
 	Secret string
-	// HTTP sends the requests. It must not forward credentials when it follows a redirect.
+	// HTTP sends the requests. Its transport must follow redirects itself, and must not forward credentials when it does.
 	HTTP  *http.Client
 	Clock clock.PassiveClock
 	// Pauses stops requests with credentials that have reached a rate limit. It is required.
