@@ -54,6 +54,18 @@ func ParseBundle(content []byte) (Bundle, error) {
 	}
 }
 
+// Pool returns a pool of only the bundle's certificates. If the bundle is empty, Pool returns nil, as Roots does.
+func (b Bundle) Pool() *x509.CertPool {
+	if len(b.certificates) == 0 {
+		return nil
+	}
+	pool := x509.NewCertPool()
+	for _, certificate := range b.certificates {
+		pool.AddCert(certificate)
+	}
+	return pool
+}
+
 // Roots returns a pool of the system roots and the certificates in the bundles. If the bundles are empty, Roots returns nil, which makes
 // crypto/tls use the system roots.
 func Roots(bundles ...Bundle) (*x509.CertPool, error) {

@@ -49,6 +49,7 @@ func DescribeConnectionError(err error) error {
 		dnsError         *net.DNSError
 		certificate      *tls.CertificateVerificationError
 		unknownAuthority x509.UnknownAuthorityError
+		otherHost        x509.HostnameError
 		notTLS           tls.RecordHeaderError
 		errno            syscall.Errno
 		netError         net.Error
@@ -64,6 +65,8 @@ func DescribeConnectionError(err error) error {
 		return fmt.Errorf("the server's certificate is not trusted: %w", certificate.Err)
 	case errors.As(err, &unknownAuthority):
 		return fmt.Errorf("the server's certificate is not trusted: %w", unknownAuthority)
+	case errors.As(err, &otherHost):
+		return fmt.Errorf("the server's certificate is not trusted: %w", otherHost)
 	case errors.As(err, &notTLS), errors.Is(err, http.ErrSchemeMismatch):
 		return errors.New("the server does not use TLS")
 	case errors.As(err, &errno):

@@ -6,7 +6,6 @@ package sql
 import (
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -32,7 +31,7 @@ var postgresFileOptions = regexp.MustCompile(`(?:^|[\s?&])(passfile|service|serv
 type postgres struct{ config *pgconn.Config }
 
 // openPostgres parses and validates a DSN without connecting. Errors never include the DSN.
-func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
+func openPostgres(dsn string, roots trust) (database, error) {
 	if found := postgresFileOptions.FindStringSubmatch(dsn); found != nil {
 		remedy := "remove it"
 		if strings.HasPrefix(found[1], "ssl") {
@@ -52,7 +51,11 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	}
 	config.MaxProtocolMessageBodyLen = int(defaultLimits.bytes) + 1<<20
 	for _, c := range tlsConfigs(config) {
-		c.MinVersion, c.RootCAs = tls.VersionTLS12, roots
+		c.MinVersion, c.RootCAs = tls.VersionTLS12, roots.all
+		// With sslmode=verify-ca and a pool, the driver ignores the host name. Anyone can get a certificate from the system's CAs.
+		if isVerifyCA := c.VerifyPeerCertificate != nil; isVerifyCA {
+			c.RootCAs = roots.own
+		}
 	}
 	p := &postgres{config}
 	for _, address := range p.addresses() {

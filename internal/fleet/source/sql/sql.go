@@ -96,7 +96,7 @@ func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[st
 	if err != nil {
 		return nil, source.Failed("%w", err)
 	}
-	database, err := open(spec.Driver, dsn, roots)
+	database, err := open(spec.Driver, dsn, trust{all: roots, own: bundle.Pool()})
 	if err != nil {
 		return nil, source.SecretUnreadable("the Secret's %s key %w", dsnKey, err)
 	}
@@ -109,11 +109,17 @@ func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[st
 	return &Source{guard: options.Guard, database: database, target: target, query: spec.Query, limits: defaultLimits, skipped: bundle.Skipped}, nil
 }
 
-func open(driver, dsn string, roots *x509.CertPool) (database, error) {
+// trust holds the CAs for a database's certificate. Both pools are nil if the Secret has no CA.
+type trust struct {
+	// own has the Secret's CAs, and all has the system's too.
+	own, all *x509.CertPool
+}
+
+func open(driver, dsn string, roots trust) (database, error) {
 	if driver == postgresDriver {
 		return openPostgres(dsn, roots)
 	}
-	return openMySQL(dsn, roots)
+	return openMySQL(dsn, roots.all)
 }
 
 // Target returns the source's rate-limiting key, which consists of the driver name and the server addresses.

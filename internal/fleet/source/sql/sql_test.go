@@ -6,6 +6,7 @@ package sql
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -273,6 +274,26 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestWithoutAHostNameCheckOnlyTheSecretsCAIsTrusted(t *testing.T) {
+	g := NewWithT(t)
+	_, certificate := startTLSServer(t)
+	own := x509.NewCertPool()
+	g.Expect(own.AppendCertsFromPEM([]byte(certificate))).To(BeTrue())
+
+	for mode, isOnlyOwn := range map[string]bool{"verify-ca": true, "verify-full": false} {
+		secret := map[string][]byte{"dsn": []byte("postgres://u@127.0.0.1/x?sslmode=" + mode), "ca.crt": []byte(certificate)}
+		s, err := New(Options{Guard: loopbackGuard(t)}, newSpec("postgres", "SELECT 1"), secret)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(s.database.(*postgres).config.TLSConfig.RootCAs.Equal(own)).To(Equal(isOnlyOwn), mode)
+	}
+}
+
+func TestACertificateForAnotherHostIsNamed(t *testing.T) {
+	refusal := x509.HostnameError{Certificate: &x509.Certificate{DNSNames: []string{"db.example"}}, Host: "alias.example"}
+	err := source.DescribeConnectionError(fmt.Errorf("connecting: %w", refusal))
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings("not trusted", "db.example", "alias.example")))
 }
 
 // fetchResult is the result of a fetch, including the records.
