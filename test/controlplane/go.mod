@@ -11,12 +11,7 @@ tool (
 	k8s.io/kubernetes/cmd/kube-apiserver
 )
 
-// The versions of etcd and kube-apiserver. Both appear in the name of the cache directory for a source build.
-require (
-	go.etcd.io/etcd/server/v3 v3.6.5 // indirect
-	k8s.io/kubernetes v1.35.4 // indirect
-)
-
+// The versions of go.etcd.io/etcd/server/v3 and k8s.io/kubernetes appear in the name of the cache directory for a source build.
 require (
 	cel.dev/expr v0.24.0 // indirect
 	cyphar.com/go-pathrs v0.2.1 // indirect
@@ -94,6 +89,7 @@ require (
 	go.etcd.io/etcd/client/pkg/v3 v3.6.5 // indirect
 	go.etcd.io/etcd/client/v3 v3.6.5 // indirect
 	go.etcd.io/etcd/pkg/v3 v3.6.5 // indirect
+	go.etcd.io/etcd/server/v3 v3.6.5 // indirect
 	go.etcd.io/raft/v3 v3.6.0 // indirect
 	go.opentelemetry.io/auto/sdk v1.2.1 // indirect
 	go.opentelemetry.io/contrib/instrumentation/google.golang.org/grpc/otelgrpc v0.60.0 // indirect
@@ -151,6 +147,7 @@ require (
 	k8s.io/kube-scheduler v0.0.0 // indirect
 	k8s.io/kubectl v0.0.0 // indirect
 	k8s.io/kubelet v0.35.4 // indirect
+	k8s.io/kubernetes v1.35.4 // indirect
 	k8s.io/metrics v0.35.4 // indirect
 	k8s.io/mount-utils v0.0.0 // indirect
 	k8s.io/pod-security-admission v0.0.0 // indirect
