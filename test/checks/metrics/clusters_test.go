@@ -13,6 +13,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/common/model"
+	"github.com/prometheus/common/promslog"
 	"github.com/prometheus/prometheus/model/rulefmt"
 	"sigs.k8s.io/yaml"
 )
@@ -23,7 +24,7 @@ func loadCentralAlerts(t *testing.T) []rulefmt.Rule {
 	t.Helper()
 	content, err := os.ReadFile(centralRulesFile)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	groups, errs := rulefmt.Parse(content, false, model.UTF8Validation, promQL)
+	groups, errs := rulefmt.Parse(content, false, model.UTF8Validation, promQL, promslog.NewNopLogger())
 	NewWithT(t).Expect(errs).To(BeEmpty())
 	return slices.DeleteFunc(groups.Groups[0].Rules, func(r rulefmt.Rule) bool { return r.Alert == "" })
 }

@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/common/model"
+	"github.com/prometheus/common/promslog"
 	"github.com/prometheus/prometheus/model/rulefmt"
 	"sigs.k8s.io/yaml"
 )
@@ -95,7 +96,7 @@ func ruleGroups(t *testing.T) []byte {
 // loadRules parses the rules with the Prometheus parser.
 func loadRules(t *testing.T) []rulefmt.Rule {
 	t.Helper()
-	groups, errs := rulefmt.Parse(ruleGroups(t), false, model.UTF8Validation, promQL)
+	groups, errs := rulefmt.Parse(ruleGroups(t), false, model.UTF8Validation, promQL, promslog.NewNopLogger())
 	NewWithT(t).Expect(errs).To(BeEmpty())
 	var rules []rulefmt.Rule
 	for _, group := range groups.Groups {
