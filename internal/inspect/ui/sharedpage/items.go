@@ -5,6 +5,7 @@ package sharedpage
 
 import (
 	"encoding/json/jsontext"
+
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
