@@ -10,6 +10,8 @@ rm -rf "$target"
 
 python3 -m venv "$target/venv"
 "$target/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$source/requirements.txt"
+# A mirror's setup can have a timeout of many years, with which the client's HTTP library overflows.
+[ "${HF_HUB_ETAG_TIMEOUT:-0}" -le 86400 ] || export HF_HUB_ETAG_TIMEOUT=86400
 "$target/venv/bin/python" "$source/download_model.py" "$target/model.gguf" "$size"
 rm -r "$target/venv"
 
