@@ -112,6 +112,7 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 	}{
 		"expired lease":     {func(f fixture) { f.Now = f.Now.Add(138 * time.Second) }, "Manager", Failed, "logs -n operators deployment/candor"},
 		"released lease":    {func(f fixture) { f.Managers.Items, f.Leases.Items[0].Spec.HolderIdentity = nil, nil }, "Manager", Failed, "not running"},
+		"just uninstalled":  {func(f fixture) { f.Managers.Items = nil }, "Manager", Unknown, "uninstalled"},
 		"crashed manager":   {func(f fixture) { f.Managers.Items[0].Status.ReadyReplicas = 0 }, "Manager", Failed, "No Pod is ready"},
 		"two installations": {func(f fixture) { addItem(&f.Managers).Status.ReadyReplicas = 1 }, "Manager", Failed, "Uninstall one"},
 		"no leader yet":     {func(f fixture) { f.Leases.Items = nil }, "Manager", Pending, "elected"},
@@ -186,6 +187,12 @@ func TestTheConditionsOfAStoppedManagerProveNothing(t *testing.T) {
 	NewWithT(t).Expect(Run(f.Cluster).namesWith(OK)).To(ConsistOf("CRDs", "Admission policy"))
 }
 
+func TestTheLeaseIsEnoughIfDeploymentsAreUnreadable(t *testing.T) {
+	f := newFixture()
+	f.Managers.Items, f.Managers.Gap = nil, "forbidden"
+	NewWithT(t).Expect(Run(f.Cluster).namesWith(OK)).To(ContainElement("Manager"))
+}
+
 func TestAnUnreadablePartIsNeitherUnusedNorFailed(t *testing.T) {
 	c := &Cluster{FindingCRDs: newFixture().FindingCRDs}
 	for _, gap := range []*string{
@@ -199,7 +206,7 @@ func TestAnUnreadablePartIsNeitherUnusedNorFailed(t *testing.T) {
 
 func TestFleetManagementNeedsNoPolicyOrScanner(t *testing.T) {
 	f := newFixture()
-	report := Run(&Cluster{Now: f.Now, FindingCRDs: f.FindingCRDs, FleetCRDs: f.FleetCRDs, Leases: f.Leases, Fleet: f.Fleet})
+	report := Run(&Cluster{Now: f.Now, FindingCRDs: f.FindingCRDs, FleetCRDs: f.FleetCRDs, Managers: f.Managers, Leases: f.Leases, Fleet: f.Fleet})
 	NewWithT(t).Expect(report.Status).To(Equal(OK))
 }
 

@@ -31,6 +31,7 @@ func checkManager(c *Cluster, check *Check) {
 		}
 	}
 	isStopped := triage.IsManagerStopped(c.Leases.Items, c.Now)
+	lacksDeployment := len(c.Managers.Items) == 0 && c.Managers.Gap == ""
 	switch {
 	case len(running) > 1:
 		check.add(Failed, "", fmt.Sprintf("Candor runs as both %s and %s. Uninstall one of them.", describeDeployment(running[0]), describeDeployment(running[1])))
@@ -41,6 +42,10 @@ func checkManager(c *Cluster, check *Check) {
 			running[0].Namespace, running[0].Name))
 	case isStopped:
 		check.add(Failed, "", "The manager is not running. To find its Pod, run: kubectl get pods -A -l app.kubernetes.io/name=candor")
+	// An uninstallation can take the manager's permissions before it has released its Lease, which then stays valid for minutes.
+	case len(c.Leases.Items) > 0 && lacksDeployment:
+		check.add(Unknown, "", "No Deployment has the labels app.kubernetes.io/name=candor and control-plane=controller-manager, "+
+			"but the manager's Lease is still valid. The manager was just uninstalled, has other labels, or runs outside the cluster.")
 	case len(c.Leases.Items) > 0:
 		check.add(OK, "", "The manager is running.")
 	case c.Leases.Gap != "":
