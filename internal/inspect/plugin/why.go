@@ -36,7 +36,8 @@ that still runs an old image. The output also has the entries that are due
 first, up to 10 events, and the successor of a Replaced Finding.
 
 For an image, the last steps are its pull requests, their merges, and any failed
-rollout or revert, for as long as the ImageUpdate exists.
+rollout or revert, for as long as the ImageUpdate exists. If a better version is
+waiting, the last step has the cause, such as staging.
 
 A Finding that has ended starts with its outcome, and with the image that fixed
 it. If a workload also has open Findings, the ended ones are only named.
@@ -63,6 +64,9 @@ them.
 				now := o.clock.Now()
 				steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
 				updateSteps := triage.ListUpdateSteps(f, s.readWitnesses(cmd.Context(), history.Updates), now)
+				if wait, isWaiting := triage.FindUpdateWait(f, history.Updates, now); isWaiting {
+					updateSteps = append(updateSteps, wait)
+				}
 				defer printWarnings(cmd, incompleteHistory, gaps)
 				printWarnings(cmd, "some reasons may be missing. ", missing)
 				if o.output != "" {

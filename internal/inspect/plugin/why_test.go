@@ -35,3 +35,9 @@ func TestWhyAndThePageShowThePullRequestAndItsFailure(t *testing.T) {
 	g.Expect(data).To(ContainSubstring(`"url": "` + url))
 	g.Expect(listAnswers(t, s)["/finding?name=team-a/app-0"]).To(match.Substrings(`href="`+url, "The rollout of 1.0.1 failed"))
 }
+
+func TestWhyShowsTheWaitForStaging(t *testing.T) {
+	s, _, _ := storeStatuses(t, []string{"web"}, []string{withUnstaged + withCondition("Ready", "True", "StagingFirst")}, "CVE-1")
+	output, _ := s.run(t, "why", "deployment/web", "-n=team-a")
+	NewWithT(t).Expect(output).To(MatchRegexp(`Waiting +yes .*v2.*staging`))
+}

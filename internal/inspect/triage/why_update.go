@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
@@ -65,6 +66,21 @@ func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUp
 		steps = append(steps, UpdateStep{WhyRow{e.name, result, e.text}, e.url})
 	}
 	return steps
+}
+
+// FindUpdateWait returns the row for a better version of f's image that waits, as for staging or its minimum age.
+func FindUpdateWait(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpdate, now time.Time) (_ UpdateStep, isWaiting bool) {
+	u := nextstep.NewIndex(updates, now).For(f)
+	if u == nil || EndingOf(f) != nil { // an ImageUpdate can still list a Finding that has just ended
+		return UpdateStep{}, false
+	}
+
+	// A merge and its rollout have their own rows.
+	if u.State != nextstep.Waiting || u.Candidate == nil || u.AwaitsRollout {
+		return UpdateStep{}, false
+	}
+
+	return UpdateStep{WhyRow: WhyRow{"Waiting", yes, u.Summary + " " + u.Describe(now)}}, true
 }
 
 // isUpdateOf also reads the rollouts, because the spec loses a container once that runs another image.

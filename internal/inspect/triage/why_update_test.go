@@ -64,3 +64,32 @@ func TestTheStepsTellWhatBecameOfAnUpdate(t *testing.T) {
 		NewWithT(t).Expect(rows).To(Equal(test.want), name)
 	}
 }
+
+func TestAWaitingVersionHasARowWithItsCause(t *testing.T) {
+	waiting := func(finding, reason, fields string) string {
+		return fmt.Sprintf("spec: {image: {tag: 1.0.0}, containers: [{finding: %s}]}, status: {conditions: [{type: Ready, reason: %s}], "+
+			"candidates: [{tag: 1.0.1, verdict: Better, %s}]}", finding, reason, fields)
+	}
+	const pending = "stagingResult: {state: Pending, url: pull/1}"
+
+	for name, test := range map[string]struct{ update, keyword string }{
+		"staging":           {waiting("web", "StagingFirst", pending), "has run in staging. See pull/1"},
+		"the minimum age":   {waiting("web", "TooNew", "minimumAgeTime: '2026-12-03T12:00:00Z'"), "until 2026-12-03 12:00 UTC"},
+		"another container": {update: waiting("api", "StagingFirst", pending)},
+		"no version yet":    {update: "spec: {containers: [{finding: web}]}, status: {conditions: [{type: Ready, reason: Scanning}]}"},
+		"a proposal":        {update: "spec: {containers: [{finding: web}]}, status: {proposal: {tag: 1.0.1, verdict: Better}}"},
+		"a merge": {
+			update: "spec: {containers: [{finding: web}]}, status: {proposal: {tag: 1.0.1, verdict: Better}, " +
+				"pullRequest: {state: Merged, tag: 1.0.1}, conditions: [{type: PullRequest, reason: RolloutPending}]}",
+		},
+	} {
+		g, f, u := NewWithT(t), newFinding("web", "HIGH"), fromYAML[candorv1alpha1.ImageUpdate](test.update)
+		u.Namespace = f.Namespace
+
+		row, isWaiting := FindUpdateWait(&f, []candorv1alpha1.ImageUpdate{u}, noon)
+		g.Expect(isWaiting).To(Equal(test.keyword != ""), name)
+		if isWaiting {
+			g.Expect(row.Reason).To(And(ContainSubstring("1.0.1"), ContainSubstring(test.keyword)), name)
+		}
+	}
+}
