@@ -94,10 +94,15 @@ func describeCorrection(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candida
 	if !imageupdate.HasBadRollout(c) {
 		return ""
 	}
-	if later := rollout.FindLaterRelease(u, c); later != nil {
+
+	switch later := rollout.FindLaterRelease(u, c); {
+	case later == nil:
+		return ""
+	case len(imageupdate.ListDoubts(u, later)) > 0: // a name without the warnings would read as a recommendation
+		return "To get a pull request for a later release, close this one."
+	default:
 		return "To get a pull request for a later release, such as " + code(later.Version()) + ", close this one."
 	}
-	return ""
 }
 
 func lacksCorrection(u *candorv1alpha1.ImageUpdate, r *Record, own string) bool {

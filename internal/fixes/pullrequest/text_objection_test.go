@@ -71,6 +71,20 @@ func TestTheCorrectedReleaseCostsOneEdit(t *testing.T) {
 	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse(), "during a rescan")
 }
 
+func TestACorrectedReleaseWithADoubtIsNotNamed(t *testing.T) {
+	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
+	f.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "1.0.6", Verdict: candorv1alpha1.VerdictBetter}}
+	rolledOutElsewhere(candorv1alpha1.RolloutFailed, 0)(&f)
+	named := describe(f)
+
+	f.Update.Status.Candidates[0].Unconfirmed = &candorv1alpha1.VulnerabilitySet{Total: 1}
+	edited := describe(f)
+	g.Expect(edited).To(ContainSubstring("a later release, close this one"))
+	g.Expect(edited).NotTo(ContainSubstring("1.0.6"))
+	g.Expect(HasOutdatedNotes(f.Update, f.Record, named)).To(BeTrue())
+	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+}
+
 func TestASuccessElsewhereCostsOneEdit(t *testing.T) {
 	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
 	before := describe(f)
