@@ -13,7 +13,8 @@
 // status.readiness, and a reader compares it with its own clock, so a stopped manager leaves nothing ready. A person's objection to
 // updating the value outranks the claim.
 //
-// To add an objection, add its name to the API and a rule to the table.
+// To add an objection, add its name to the API and a rule to the table. A reason to review a version also needs a row in imageupdate's
+// doubtRules, from which the steps, the advice and the comments take their warnings.
 package judgment
 
 import (

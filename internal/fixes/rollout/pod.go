@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// settleTime is how long a Pod must be ready before it works. Without a probe, a Pod is ready until it crashes.
+	// settleTime is how long a ready Pod must have run before it works. Without a probe, a Pod is ready until it crashes.
 	settleTime = 2 * time.Minute
 	// maxRestarts is the number of restarts at which an exit is a crash. Many programs exit once or twice while a database starts.
 	maxRestarts = 3
@@ -58,7 +58,7 @@ func (i image) contradicts(other image) bool {
 // pod is what a Pod or a Job shows about one container.
 type pod struct {
 	image
-	// works is true if the Pod has been ready for a while, or if the run has succeeded.
+	// works is true if the Pod is ready and has run for a while, or if the run has succeeded.
 	works bool
 	// hasStarted is true if a node has run the container, or has refused its image.
 	hasStarted, hasRestarted bool
@@ -139,7 +139,7 @@ func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 	return p, true
 }
 
-// proofTimeOf returns how long a container must be ready before it works. After an exit, it must outlast its previous run, so that a
+// proofTimeOf returns how long a container must have run before it works. After an exit, it must outlast its previous run, so that a
 // program that crashes after a few minutes does not recover again and again.
 func proofTimeOf(s corev1.ContainerStatus) time.Duration {
 	last := ptr.Deref(s.LastTerminationState.Terminated, corev1.ContainerStateTerminated{})

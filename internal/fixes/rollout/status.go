@@ -112,7 +112,8 @@ func ListDeployed(u *candorv1alpha1.ImageUpdate) []string {
 	return slices.Compact(digests)
 }
 
-// FindLaterRelease returns the nearest release after a failed one that a scan supports and that nothing speaks against, or nil.
+// FindLaterRelease returns the nearest release after a failed one that a scan has found better, or nil. It skips the releases that wait,
+// have a bad rollout or were declined. The result can have other doubts, which imageupdate.ListDoubts returns.
 func FindLaterRelease(u *candorv1alpha1.ImageUpdate, failed *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
 	var nearest *candorv1alpha1.Candidate
 	for i := range u.Status.Candidates {
