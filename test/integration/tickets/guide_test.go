@@ -105,7 +105,6 @@ func install(ctx context.Context) *installation {
 	secretsRole, err := filepath.Abs("../../../config/manifests/secrets") // part of every installation
 	Expect(err).NotTo(HaveOccurred())
 	in.run(ctx, "kubectl apply -n candor-system -k '"+secretsRole+"'")
-	in.run(ctx, "kubectl create secret generic candor-sinks -n candor-system")
 	// setup.yaml itself would start downloads.
 	in.run(ctx, `echo '{"apiVersion": "candor.dev/v1alpha1", "kind": "OperatingPolicy", "metadata": {"name": "default"},
 		"spec": {"allowedGitHosts": ["github.com"]}}' | kubectl apply -f -`)
