@@ -4,7 +4,7 @@ SHELL := /usr/bin/env bash -euo pipefail
 .DEFAULT_GOAL := help
 
 # The version of the next release. "make manifests" updates all other files that contain the version.
-VERSION ?= 0.15.0
+VERSION ?= 0.16.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
@@ -12,7 +12,7 @@ SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
 PROXY_IMG ?=
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
 # The releases from which OLM v1 must accept the upgrade of the CRDs, oldest first. The end-to-end tests upgrade from the last one.
-RELEASED_COMMITS := 43a85af1 f43b309b d8d4165d 452cc63e efe0f71a eab1ddab b86930d6 e0a4f806 7d8c92f6 59047c79 453b898b f03f5f3b
+RELEASED_COMMITS := 43a85af1 f43b309b d8d4165d 452cc63e efe0f71a eab1ddab b86930d6 e0a4f806 7d8c92f6 59047c79 453b898b f03f5f3b ca8f0211
 RELEASED_COMMIT := $(lastword $(RELEASED_COMMITS))
 # The bundle's OLM channels, the version that the bundle replaces, and the bundle directory.
 CHANNELS ?= candidate

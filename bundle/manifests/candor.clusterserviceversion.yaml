@@ -361,7 +361,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.15.0
+    containerImage: ghcr.io/candor-dev/candor:v0.16.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -375,7 +375,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.15.0'
+    olm.skipRange: '>=0.0.0 <0.16.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -395,7 +395,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.15.0
+  name: candor.v0.16.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -2408,17 +2408,17 @@ spec:
     ### 1. Install a scanner
 
     Candor does not scan images itself. If the cluster has RHACS,
-    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/openshift-scanners.md#rhacs).
+    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/v0.16.0/docs/guides/findings/openshift-scanners.md#rhacs).
     Otherwise, install [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with Candor's values:
 
     ```
     helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.34.0 \
       --namespace trivy-system --create-namespace \
-      --values https://github.com/candor-dev/candor/releases/download/v0.15.0/trivy-operator-values.yaml
+      --values https://github.com/candor-dev/candor/releases/download/v0.16.0/trivy-operator-values.yaml
     ```
 
     If Trivy Operator is already installed, or if you have a proxy, a registry mirror or arm64 nodes, read
-    [Trivy Operator](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/trivy.md#install) first. The *Community Trivy
+    [Trivy Operator](https://github.com/candor-dev/candor/blob/v0.16.0/docs/guides/findings/trivy.md#install) first. The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its reports.
 
     ### 2. Apply the admission policies
@@ -2427,13 +2427,13 @@ spec:
     Apply them in the operator's namespace. OpenShift's console installs Candor in `candor-system`:
 
     ```
-    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.15.0/admission.yaml
+    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.16.0/admission.yaml
     ```
 
     OperatorHub.io installs Candor in `operators`:
 
     ```
-    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.15.0/admission.yaml
+    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.16.0/admission.yaml
     ```
 
     ### 3. Create the policies
@@ -2441,23 +2441,23 @@ spec:
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
     selects those and the HIGH and CRITICAL ones in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
     images, and proposes better ones. With RHACS, first download the file, change its `providers` to `[rhacs, coverage]`, and
-    [add the token for scans](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/openshift-scanners.md#scan-fixes).
+    [add the token for scans](https://github.com/candor-dev/candor/blob/v0.16.0/docs/guides/findings/openshift-scanners.md#scan-fixes).
 
     ```
-    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.15.0/setup.yaml
+    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.16.0/setup.yaml
     ```
 
     In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
     RHACS, change the `providers` in the form.
 
-    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/settings.md) and
-    [trust its CA](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/private-cas.md), or
-    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.15.0/docs/guides/findings/prioritize.md#without-internet-access). On OpenShift, Candor
+    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.16.0/docs/operations/settings.md) and
+    [trust its CA](https://github.com/candor-dev/candor/blob/v0.16.0/docs/operations/private-cas.md), or
+    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.16.0/docs/guides/findings/prioritize.md#without-internet-access). On OpenShift, Candor
     gets the cluster's proxy settings, and the bundle in OpenShift's catalog trusts the cluster's CAs.
 
     ### 4. Check the installation
 
-    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.15.0), and
+    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.16.0), and
     extract the program to a directory in your `PATH`. The first command waits for the first scans, and names each problem with its remedy.
     The second lists what to fix first.
 
@@ -2468,21 +2468,21 @@ spec:
 
     ### Next steps
 
-    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.15.0/docs/get-started/setup.md),
+    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.16.0/docs/get-started/setup.md),
       download and edit your own copy of `setup.yaml`. It replaces the settings of both policies, so repeat your earlier changes in it.
     * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts.
     * Where the manual names `dist/release-files`, download the file from the release. If Candor is not in `candor-system`,
-      [replace that namespace](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/olm.md#use-another-namespace) in the commands and files.
+      [replace that namespace](https://github.com/candor-dev/candor/blob/v0.16.0/docs/operations/olm.md#use-another-namespace) in the commands and files.
 
     ## Permissions
 
     Candor does not change workloads. It cannot list Secrets, and can read six Secrets in its own namespace. A Role lets it read
     `candor-git`, `candor-registry` and `candor-sinks`, and its Pod mounts `candor-llm`, `candor-rhacs` and `candor-fleet`. Apart from the
     certificates that its Pod serves, every other Secret needs a Role that you create.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.15.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.16.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default, because only the admission policies keep users with the `edit` role from reconfiguring
-    a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.15.0/docs/operations/olm-fleet.md) in the
+    a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.16.0/docs/operations/olm-fleet.md) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -2850,7 +2850,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.15.0
+                image: ghcr.io/candor-dev/candor:v0.16.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3014,7 +3014,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.15.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.16.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3028,11 +3028,11 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.15.0
+  - image: ghcr.io/candor-dev/candor:v0.16.0
     name: manager
   - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
     name: shared-page-proxy
-  version: 0.15.0
+  version: 0.16.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

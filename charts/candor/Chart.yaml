@@ -5,8 +5,8 @@ description: >-
   pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
   records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
 type: application
-version: 0.15.0
-appVersion: v0.15.0
+version: 0.16.0
+appVersion: v0.16.0
 kubeVersion: ">=1.30.0-0"
 home: https://github.com/candor-dev/candor
 icon: https://raw.githubusercontent.com/candor-dev/candor/main/docs/icon.svg

@@ -5,4 +5,4 @@ resources:
 images:
 - name: controller
   newName: ghcr.io/candor-dev/candor
-  newTag: v0.15.0
+  newTag: v0.16.0

@@ -15,7 +15,7 @@ resources:
 images:
 - name: controller
   newName: ghcr.io/candor-dev/candor
-  newTag: v0.15.0
+  newTag: v0.16.0
 
 replacements:
 - source: {kind: ConsoleLink, fieldPath: spec.href, options: {delimiter: /, index: 2}}

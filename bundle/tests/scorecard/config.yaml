@@ -68,7 +68,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - optional-dependency
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: optional-dependency-test
@@ -78,7 +78,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - rbac
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: rbac-test
@@ -88,7 +88,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - least-privilege
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: least-privilege-test
@@ -98,7 +98,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - examples
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: examples-test
@@ -108,7 +108,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - webhooks
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: webhooks-test
@@ -118,7 +118,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - images
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: images-test
@@ -128,7 +128,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - restricted
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: restricted-test
@@ -138,7 +138,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - upgrade
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: upgrade-test
@@ -148,7 +148,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - metadata
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: metadata-test
@@ -158,7 +158,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - console
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: console-test
@@ -168,7 +168,7 @@ stages:
   - entrypoint:
     - candor-scorecard
     - olm-v1
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: olm-v1-test

@@ -8,7 +8,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.15.0
+    containerImage: ghcr.io/candor-dev/candor:v0.16.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -22,7 +22,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.15.0'
+    olm.skipRange: '>=0.0.0 <0.16.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.

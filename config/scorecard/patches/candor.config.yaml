@@ -2,7 +2,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, optional-dependency]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: optional-dependency-test
@@ -10,7 +10,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, rbac]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: rbac-test
@@ -18,7 +18,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, least-privilege]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: least-privilege-test
@@ -26,7 +26,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, examples]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: examples-test
@@ -34,7 +34,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, webhooks]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: webhooks-test
@@ -42,7 +42,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, images]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: images-test
@@ -50,7 +50,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, restricted]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: restricted-test
@@ -58,7 +58,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, upgrade]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: upgrade-test
@@ -66,7 +66,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, metadata]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: metadata-test
@@ -74,7 +74,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, console]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: console-test
@@ -82,7 +82,7 @@
   path: /stages/0/tests/-
   value:
     entrypoint: [candor-scorecard, olm-v1]
-    image: ghcr.io/candor-dev/candor-scorecard:v0.15.0
+    image: ghcr.io/candor-dev/candor-scorecard:v0.16.0
     labels:
       suite: candor
       test: olm-v1-test
