@@ -92,3 +92,30 @@ func TestAWaitForAnotherClusterRespectsARateLimit(t *testing.T) {
 	f.Expect(f.countRequests(u, 2*poll)).To(BeZero())
 	f.Expect(f.countRequests(u, 2*poll)).NotTo(BeZero())
 }
+
+func TestAReopeningKeepsTheOutcomeThatAMergedPullRequestIsOwed(t *testing.T) {
+	f := newFixture(t)
+	f.running = f.newReconciler()
+	f.running.Cluster = "staging"
+
+	t.Log("a user declines 1.0.6, merges 1.0.5, and reverts it")
+	u := f.openFor(better("1.0.6", 0), better("1.0.5", 0))
+	f.git.Close(1)
+	f.expect(u, day, "PullRequestDeclined")
+	f.judge(u, u.Status.Candidates...)
+	f.expect(u, 0, "PullRequestOpen")
+	f.git.Merge(2)
+	f.expect(u, poll, "PullRequestMerged")
+	f.git.Commit("main", files)
+	f.expect(u, day, "PullRequestDeclined")
+	owed := ContainElement(HaveField("URL", HaveSuffix("/2")))
+	f.Expect(u.Status.PullRequest.Outcomes).To(owed)
+
+	t.Log("the user reopens the pull request for 1.0.6")
+	f.judge(u, u.Status.Candidates...)
+	f.git.Reopen(1)
+	f.git.Commit("main", map[string]string{"a": "b"})
+	f.expect(u, poll, "PullRequestLeftAlone")
+	f.Expect(u.Status.PullRequest.Number).To(BeEquivalentTo(1))
+	f.Expect(u.Status.PullRequest.Outcomes).To(owed)
+}
