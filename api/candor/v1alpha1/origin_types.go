@@ -71,6 +71,8 @@ const (
 	ObstacleOutOfSync ObstacleCause = "OutOfSync"
 	// ObstacleSuspended means that a user has suspended the resource's reconciliation.
 	ObstacleSuspended ObstacleCause = "Suspended"
+	// ObstacleSyncPaused means that Argo CD has paused the Application's automatic sync after a rollback.
+	ObstacleSyncPaused ObstacleCause = "SyncPaused"
 	// ObstacleFailed means that the last sync, reconciliation, upgrade or rollout has failed.
 	ObstacleFailed ObstacleCause = "Failed"
 	// ObstacleHydrationFailed means that Argo CD's source hydrator could not render or push the last commit.
@@ -83,7 +85,7 @@ const (
 
 // Obstacle keeps Flux or Argo CD from deploying a commit.
 type Obstacle struct {
-	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed, HydrationFailed, RolledBack or NotReady.
+	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed, HydrationFailed, RolledBack, NotReady or SyncPaused.
 	// +required
 	Cause ObstacleCause `json:"cause,omitempty"`
 

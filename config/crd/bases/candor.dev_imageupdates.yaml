@@ -1545,7 +1545,7 @@ spec:
                     properties:
                       cause:
                         description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
-                          Failed, HydrationFailed, RolledBack or NotReady.
+                          Failed, HydrationFailed, RolledBack, NotReady or SyncPaused.
                         maxLength: 64
                         minLength: 1
                         type: string

@@ -145,10 +145,10 @@ type ApplicationSpec struct {
 			SelfHeal bool
 			Prune    bool
 
-			_ struct{} `inert:"allowEmpty"`
+			_ struct{} `inert:"*"`
 		}
 
-		_ struct{} `inert:"managedNamespaceMetadata retry"`
+		_ struct{} `inert:"*"`
 	}
 	IgnoreDifferences []struct {
 		// Kind can be a pattern.

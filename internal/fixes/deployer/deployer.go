@@ -4,7 +4,8 @@
 // Package deployer has the resources of Flux and Argo CD as typed structs, and the rules by which those tools name things.
 //
 // A spec has the fields that Candor follows. The tag "inert" of its blank field lists those that cannot change an image. Unfollowed
-// reports all others, so a field that a later release adds is never ignored.
+// reports all others, so a field that a later release adds is never ignored. The value "*" is for a part of a spec that cannot affect
+// what is rendered.
 package deployer
 
 import (
@@ -98,11 +99,12 @@ func unfollowed(path string, value any, t reflect.Type) []string {
 		fields, _ := value.(map[string]any)
 		blank, _ := t.FieldByName("_")
 		inert := strings.Fields(blank.Tag.Get("inert"))
+		isAllInert := slices.Contains(inert, "*")
 		for key, inner := range fields {
 			field, isFollowed := t.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, key) })
 			if isFollowed {
 				paths = append(paths, unfollowed(path+"."+key, inner, field.Type)...)
-			} else if !slices.Contains(inert, key) && !IsEmpty(inner) {
+			} else if !isAllInert && !slices.Contains(inert, key) && !IsEmpty(inner) {
 				paths = append(paths, path+"."+key)
 			}
 		}

@@ -49,6 +49,8 @@ func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
 		return candorv1alpha1.ObstacleSuspended
 	case a.Spec.SourceHydrator != nil && a.Status.SourceHydrator.CurrentOperation.Phase == "Failed":
 		return candorv1alpha1.ObstacleHydrationFailed
+	case a.isPaused() && !isManual: // if each sync is manual, the pause holds nothing back
+		return candorv1alpha1.ObstacleSyncPaused
 	case a.hasFailed():
 		return candorv1alpha1.ObstacleFailed
 	case isManual && a.Status.Sync.Status == outOfSync && !a.IsSyncing():
@@ -59,6 +61,11 @@ func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
 		return candorv1alpha1.ObstacleOutOfSync
 	}
 	return ""
+}
+
+// isPaused reports whether Argo CD has stopped the automatic sync, as it can after a rollback.
+func (a Application) isPaused() bool {
+	return slices.ContainsFunc(a.Status.Conditions, func(c Condition) bool { return c.Type == "AutoSyncPausedWarning" })
 }
 
 // hasFailed ignores a failed sync if the cluster matches Git anyway, because Argo CD keeps that result until the next sync.

@@ -86,6 +86,8 @@ func AfterMerge(o *candorv1alpha1.Obstacle) Advice {
 		return toDeploy(resource+" is OutOfSync, and waits for a manual sync.", argoCommand("sync", o))
 	case candorv1alpha1.ObstacleSuspended:
 		return toDeploy(resource+" is suspended.", resumeCommand(o))
+	case candorv1alpha1.ObstacleSyncPaused: // a sync would also deploy what a user has rolled back, so it is no safe remedy
+		return toInspect("Argo CD has paused the automatic sync of "+resource+" after a rollback.", o)
 	case candorv1alpha1.ObstacleRolledBack:
 		return toInspect("The last upgrade of "+resource+" failed, and Flux rolled it back.", o)
 	case candorv1alpha1.ObstacleNotReady:
@@ -128,6 +130,9 @@ func argoCommand(verb string, o *candorv1alpha1.Obstacle) string {
 func inspectCommand(o *candorv1alpha1.Obstacle) string {
 	if o.Cause == candorv1alpha1.ObstacleHydrationFailed {
 		return argoCommand("get", o) + " -o yaml"
+	}
+	if o.Cause == candorv1alpha1.ObstacleSyncPaused {
+		return argoCommand("get", o)
 	}
 	if o.Kind == deployer.KindApplication {
 		return argoCommand("get", o) + " --show-operation"

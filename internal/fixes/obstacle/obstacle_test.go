@@ -15,6 +15,7 @@ func TestTheCommandFitsTheObstacle(t *testing.T) {
 	for want, o := range map[string]candorv1alpha1.Obstacle{
 		"argocd app get ops/web --show-operation": {Kind: "Application", Cause: candorv1alpha1.ObstacleFailed},
 		"argocd app get ops/web -o yaml":          {Kind: "Application", Cause: candorv1alpha1.ObstacleHydrationFailed},
+		"argocd app get ops/web":                  {Kind: "Application", Cause: candorv1alpha1.ObstacleSyncPaused},
 		"kubectl annotate artifactgenerator web -n ops source.extensions.fluxcd.io/reconcile-": {
 			Kind: "ArtifactGenerator", Cause: candorv1alpha1.ObstacleSuspended,
 		},

@@ -23,7 +23,8 @@ import (
 // byUrgency lists the causes in the order in which a person must remove them.
 var byUrgency = []candorv1alpha1.ObstacleCause{
 	candorv1alpha1.ObstacleSuspended, candorv1alpha1.ObstacleHydrationFailed, candorv1alpha1.ObstacleRolledBack, candorv1alpha1.ObstacleFailed,
-	candorv1alpha1.ObstacleNotReady, candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks,
+	candorv1alpha1.ObstacleNotReady, candorv1alpha1.ObstacleSyncPaused, candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync,
+	candorv1alpha1.ObstacleOnlyHooks,
 }
 
 // stage is a resource that must act before a commit runs: the origin, or one of its parents.

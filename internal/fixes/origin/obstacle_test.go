@@ -108,6 +108,9 @@ func TestArgoCDsStateBecomesAnObstacle(t *testing.T) {
 	rolling := manual("synced").with(webApplication, "metadata:\n", "metadata:\n  ownerReferences: [{kind: ApplicationSet, name: web}]\n")
 	rolling["ApplicationSet argocd/web"] = "spec: {strategy: {type: RollingSync}}"
 	skipped := "metadata:\n  annotations: {argocd.argoproj.io/skip-reconcile: 'true'}\n"
+	paused := func(c cluster) cluster {
+		return c.with(webApplication, "\nstatus:\n", "\nstatus:\n  conditions: [{type: AutoSyncPausedWarning}]\n")
+	}
 	migration := workload("batch/v1", "Job", "name: migrate, "+hookOfWeb, "1.0.0")
 	for name, c := range map[string]struct {
 		cluster
@@ -131,6 +134,8 @@ func TestArgoCDsStateBecomesAnObstacle(t *testing.T) {
 		"a retry":                         {running(recordedArgo("failed"), "Failed", "2"), old, ""},
 		"endless retries":                 {running(recordedArgo("failed"), "Failed", "6"), old, "Failed" + web},
 		"no reconciliation":               {recordedArgo("synced").with(webApplication, "metadata:\n", skipped), old, "Suspended" + web},
+		"a pause after a rollback":        {paused(recordedArgo("drifted")), old, "SyncPaused" + web},
+		"a pause of a manual sync":        {paused(manual("drifted")), old, "OutOfSync" + web},
 		"only a hook":                     {recordedArgo("hook"), migration, "OnlyHooks" + web},
 		"a parent with the tag":           {recordedParent("manual", "1.0.0"), old, "ManualSync" + root},
 		"a parent behind Git":             {recordedParent("out-of-sync", "1.0.0"), old, "OutOfSync" + root},
