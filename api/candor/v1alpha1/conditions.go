@@ -116,7 +116,7 @@ const (
 	ReasonIgnored = "Ignored"
 	// ReasonExpired means that the Suppression or ClusterSuppression has expired. The Ready condition is still True.
 	ReasonExpired = "Expired"
-	// ReasonInvalidSelector means that spec.namespaceSelector is invalid, so it selects no namespaces.
+	// ReasonInvalidSelector means that a namespaceSelector in the spec is invalid. The message has the field and the remedy.
 	ReasonInvalidSelector = "InvalidSelector"
 	// ReasonDocumentUnavailable means that Candor cannot read a VEXSource's URL or ConfigMap. The last valid document applies until
 	// status.expirationTime.

@@ -11,8 +11,6 @@ import (
 	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	metav1validation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
-	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -32,12 +30,6 @@ var idFormats = []struct {
 }{
 	{"CVE", regexp.MustCompile(`^CVE-\d{4}-\d{4,}$`), "CVE-2024-1234"},
 	{"GHSA", regexp.MustCompile(`^GHSA(-[23456789CFGHJMPQRVWX]{4}){3}$`), "GHSA-jfh8-c2jp-5v3q"},
-}
-
-// NamespaceSelector returns the errors in the value of spec.namespaceSelector.
-func NamespaceSelector(selector *metav1.LabelSelector) field.ErrorList {
-	return metav1validation.ValidateLabelSelector(selector, metav1validation.LabelSelectorValidationOptions{},
-		field.NewPath("spec", "namespaceSelector"))
 }
 
 // Suppression returns admission warnings for a Suppression or ClusterSuppression. An expired one causes only a warning so that manifests

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package validation returns admission warnings for custom resources that are valid but probably misconfigured. The rules that reject
-// invalid resources are part of the CRDs.
+// invalid resources are part of the CRDs, except those for label selectors.
 //
 // An enforcing webhook would block all writes while it is unavailable, so the failurePolicy is Ignore. Rules that depend on the current
 // time would also reject valid manifests when a cluster is restored from Git.

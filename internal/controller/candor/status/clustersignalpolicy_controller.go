@@ -110,7 +110,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 		result.Message = fmt.Sprintf("No namespace matches spec.namespaceSelector (%s). To see the labels, run: kubectl get namespaces --show-labels",
 			metav1.FormatLabelSelector(c.Spec.NamespaceSelector))
 	}
-	if problems := validation.NamespaceSelector(c.Spec.NamespaceSelector); len(problems) > 0 {
+	if problems := validation.ClusterPolicySelectors(c); len(problems) > 0 {
 		result.Status, result.Reason, result.Message = metav1.ConditionFalse, candorv1alpha1.ReasonInvalidSelector, problems[0].Error()
 	}
 	// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about other namespaces.

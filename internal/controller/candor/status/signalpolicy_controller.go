@@ -123,6 +123,9 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	receiverFull := r.updateReceiver(ctx, p, receiver, findings)
 
 	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), r.updateCoverage(p, p.Namespace), nil))
+	if problems := validation.PolicySelectors(p); len(problems) > 0 {
+		result.Status, result.Reason, result.Message = metav1.ConditionFalse, candorv1alpha1.ReasonInvalidSelector, problems[0].Error()
+	}
 	result.PollAfter = lifecycle.Earliest(lifecycle.UntilTime(budgetReset, r.Clock.Now()), lifecycle.Earliest(receiver.recheckAfter, omittedRecheck))
 	result.PollAfter = lifecycle.Earliest(result.PollAfter, lifecycle.Earliest(fixesRecheck, reportsRecheck))
 	result.AfterStatusUpdate = func() {

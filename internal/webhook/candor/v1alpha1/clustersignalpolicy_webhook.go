@@ -55,7 +55,7 @@ func (v clusterPolicyValidator) validate(
 ) (admission.Warnings, error) {
 	deprecated := p.TranslateDeprecated()
 	converted := policy.FromCluster(p)
-	if problems := validation.NamespaceSelector(p.Spec.NamespaceSelector); len(problems) > 0 {
+	if problems := validation.ClusterPolicySelectors(p); len(problems) > 0 {
 		return nil, apierrors.NewInvalid(candorv1alpha1.GroupVersion.WithKind(converted.Kind).GroupKind(), p.Name, problems)
 	}
 	converted.Spec.Providers = p.Spec.Providers

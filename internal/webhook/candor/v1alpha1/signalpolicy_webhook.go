@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
@@ -32,18 +33,26 @@ func SetupSignalPolicyWebhook(mgr manager.Manager, providers []string) error {
 
 // ValidateCreate implements admission.Validator.
 func (v signalPolicyValidator) ValidateCreate(_ context.Context, p *candorv1alpha1.SignalPolicy) (admission.Warnings, error) {
-	deprecated := p.TranslateDeprecated()
-	return append(deprecated, validation.SignalPolicy(nil, p, v.providers)...), nil
+	return v.validate(nil, p)
 }
 
-// ValidateUpdate implements admission.Validator.
+// ValidateUpdate implements admission.Validator. It never rejects a change to the metadata, such as the removal of a finalizer.
 func (v signalPolicyValidator) ValidateUpdate(_ context.Context, old, p *candorv1alpha1.SignalPolicy) (admission.Warnings, error) {
 	old.TranslateDeprecated()
-	deprecated := p.TranslateDeprecated()
-	return append(deprecated, validation.SignalPolicy(old, p, v.providers)...), nil
+	return v.validate(old, p)
 }
 
 // ValidateDelete implements admission.Validator.
 func (v signalPolicyValidator) ValidateDelete(context.Context, *candorv1alpha1.SignalPolicy) (admission.Warnings, error) {
 	return nil, nil
+}
+
+func (v signalPolicyValidator) validate(old, p *candorv1alpha1.SignalPolicy) (admission.Warnings, error) {
+	isNewSpec := old == nil || old.Generation != p.Generation
+	if problems := validation.PolicySelectors(p); len(problems) > 0 && isNewSpec {
+		return nil, apierrors.NewInvalid(candorv1alpha1.GroupVersion.WithKind("SignalPolicy").GroupKind(), p.Name, problems)
+	}
+
+	deprecated := p.TranslateDeprecated()
+	return append(deprecated, validation.SignalPolicy(old, p, v.providers)...), nil
 }

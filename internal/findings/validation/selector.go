@@ -1,0 +1,55 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package validation
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	metav1validation "k8s.io/apimachinery/pkg/apis/meta/v1/validation"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// NamespaceSelector returns the errors in the value of spec.namespaceSelector.
+func NamespaceSelector(selector *metav1.LabelSelector) field.ErrorList {
+	return validateSelector(selector, field.NewPath("spec", "namespaceSelector"))
+}
+
+// PolicySelectors returns the errors in the selectors of a SignalPolicy.
+func PolicySelectors(p *candorv1alpha1.SignalPolicy) field.ErrorList {
+	if p.Spec.Fixes == nil {
+		return nil
+	}
+	return validateStaging(p.Spec.Fixes.After)
+}
+
+// ClusterPolicySelectors returns the errors in the selectors of a ClusterSignalPolicy.
+func ClusterPolicySelectors(p *candorv1alpha1.ClusterSignalPolicy) field.ErrorList {
+	problems := NamespaceSelector(p.Spec.NamespaceSelector)
+	if p.Spec.Fixes == nil {
+		return problems
+	}
+	return append(problems, validateStaging(p.Spec.Fixes.After)...)
+}
+
+func validateStaging(after *candorv1alpha1.Staging) field.ErrorList {
+	if after == nil {
+		return nil
+	}
+	return validateSelector(after.NamespaceSelector, field.NewPath("spec", "fixes", "after", "namespaceSelector"))
+}
+
+func validateSelector(selector *metav1.LabelSelector, path *field.Path) field.ErrorList {
+	problems := metav1validation.ValidateLabelSelector(selector, metav1validation.LabelSelectorValidationOptions{}, path)
+
+	// Kubernetes explains the valid keys and values, but not the operators.
+	for _, problem := range problems {
+		if strings.HasSuffix(problem.Field, ".operator") {
+			problem.Detail += "; use In, NotIn, Exists or DoesNotExist"
+		}
+	}
+	return problems
+}
