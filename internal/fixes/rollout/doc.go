@@ -13,6 +13,7 @@
 //	The Pods with the version                                        State
 //	have started, and none works, or their controller rejects them   Failed
 //	cannot start, partly work, or have not replaced the others       Blocked
+//	fail, but so do the others, or their analysis could not run      Blocked
 //	all work, or a run has succeeded                                 Running
 //
 // A record changes only on lasting evidence, so a restart or a flickering probe causes no write. The testdata holds what Kubernetes wrote

@@ -48,6 +48,11 @@ func (e evidence) hasRun() bool {
 	return e.own.has(func(p pod) bool { return p.works && p.isFinished }) || (e.own.all(works) && len(e.others) == 0)
 }
 
+// awaitsFirstAttempt reports whether a Pod has yet to show its result. The replacement of an ended Pod is a restart by another name.
+func (e evidence) awaitsFirstAttempt() bool {
+	return e.own.has(pod.isPromising) && !e.own.has(pod.hasEndedInCrash)
+}
+
 // findFault returns why the release does not work at all, or an empty string.
 func (e evidence) findFault(r *candorv1alpha1.Rollout) candorv1alpha1.FailureCause {
 	hasStarted := !r.ContainerStartTime.IsZero()
@@ -55,14 +60,16 @@ func (e evidence) findFault(r *candorv1alpha1.Rollout) candorv1alpha1.FailureCau
 	wasRestOfPod := r.Cause == candorv1alpha1.FailureRestOfPod && !e.own.has(showsFailure)
 
 	switch {
-	case e.isInTemplate && e.workload.isRejected && hasStarted:
+	case e.isInTemplate && e.workload.blamesTemplate(r.StartTime.Time) && hasStarted:
 		return candorv1alpha1.FailureRejected
 	case e.isInTemplate && e.workload.isAnalyzed && r.State != candorv1alpha1.RolloutBlocked: // the canary can have come and gone unseen
 		return candorv1alpha1.FailureRejected
 	case e.isUndone && !e.isPresent() && hasStarted:
 		return candorv1alpha1.FailureDeployer
-	case e.own.has(works), e.own.has(pod.isPromising), !isFault(trouble):
+	case e.own.has(works), e.awaitsFirstAttempt(), !isFault(trouble):
 		return ""
+	case e.others.areFailing():
+		return "" // the cause is likely to be something that both versions need, such as a database
 	case trouble == candorv1alpha1.FailureJob && (!hasStarted || wasRestOfPod):
 		return "" // the Job has deleted the Pod that has shown the cause
 	default:
@@ -80,7 +87,7 @@ func (e evidence) findObstacle(r *candorv1alpha1.Rollout) candorv1alpha1.Failure
 	hasOldPods := e.others.has(func(p pod) bool { return !p.isRun })
 
 	switch trouble := e.own.findTrouble(); {
-	case isFault(trouble) && e.own.has(pod.isPromising):
+	case isFault(trouble) && e.awaitsFirstAttempt():
 		return "" // that Pod is about to decide between a failure and an obstacle
 	case trouble != "":
 		return trouble

@@ -94,6 +94,11 @@ func works(p pod) bool { return p.works }
 
 func isDown(p pod) bool { return p.isDown }
 
+// areFailing reports whether Pods that should keep running have started, and none works.
+func (l pods) areFailing() bool {
+	return !l.has(works) && l.has(func(p pod) bool { return p.hasStarted && !p.isRun && !p.isFinished })
+}
+
 // withoutHistory omits the finished runs that a later Pod or Job has followed.
 func (l pods) withoutHistory() pods {
 	return l.without(func(p pod) bool {

@@ -92,6 +92,9 @@ func (p pod) isPromising() bool {
 	return p.hasStarted && !p.works && !p.hasRestarted && p.trouble == "" && !p.isRun
 }
 
+// hasEndedInCrash reports whether the Pod has ended where another one would have restarted its container.
+func (p pod) hasEndedInCrash() bool { return p.isFinished && p.trouble == candorv1alpha1.FailureCrash }
+
 // readPod returns false if the Pod has no such container, or has ended for a reason that says nothing about its images, such as an eviction.
 func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 	p := pod{
@@ -100,7 +103,9 @@ func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 	}
 	var hasContainer bool
 	p.image, hasContainer = findImage(&source.Spec, o.Container.Container)
-	if !hasContainer || (p.isFinished && !isCompletedRun(source)) {
+	// An ended Pod remains long after its replacement, so it counts only until that one can work.
+	hasCrashed := p.isFinished && o.Time.Sub(findFinalExit(source, o.Container.Container)) < settleTime
+	if !hasContainer || (p.isFinished && !isCompletedRun(source) && !hasCrashed) {
 		return pod{}, false
 	}
 
@@ -121,6 +126,8 @@ func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 	p.hasRestarted = restarts > 0
 
 	switch {
+	case hasCrashed:
+		p.trouble = candorv1alpha1.FailureCrash
 	case source.Status.Phase == corev1.PodSucceeded:
 		p.works = true
 	case p.isFinished: // its Job decides whether to try again
@@ -228,7 +235,7 @@ func findContainerTrouble(source *corev1.Pod, s corev1.ContainerStatus) candorv1
 		return candorv1alpha1.FailureImagePull
 	case reason == "CreateContainerConfigError":
 		return candorv1alpha1.FailureConfiguration
-	case lastExit.Reason == "StartError", s.State.Terminated == nil && reason != backOffReason:
+	case lastExit.Reason == "StartError", s.State.Terminated == nil && !awaitsRestart(s):
 		return candorv1alpha1.FailureNotCreated
 	case s.RestartCount >= maxRestarts:
 		return candorv1alpha1.FailureCrash
@@ -237,7 +244,11 @@ func findContainerTrouble(source *corev1.Pod, s corev1.ContainerStatus) candorv1
 	}
 }
 
-const backOffReason = "CrashLoopBackOff"
+// awaitsRestart reports whether a container waits because of an exit. A restart rule can restart all containers of a Pod at once.
+func awaitsRestart(s corev1.ContainerStatus) bool {
+	waiting := s.State.Waiting
+	return waiting != nil && (waiting.Reason == "CrashLoopBackOff" || waiting.Reason == "RestartingAllContainers")
+}
 
 // refusal matches what the kubelet, containerd and CRI-O report for an image's user, entrypoint or platform. Their reasons do not tell
 // those from a missing Secret, mount or tag.
@@ -262,14 +273,38 @@ func isDone(source *corev1.Pod, s corev1.ContainerStatus) bool {
 	if s.State.Terminated == nil || s.State.Terminated.ExitCode != 0 {
 		return false
 	}
-	isStep := func(c corev1.Container) bool { return c.Name == s.Name && c.RestartPolicy == nil }
+	isStep := func(c corev1.Container) bool {
+		return c.Name == s.Name && ptr.Deref(c.RestartPolicy, "") != corev1.ContainerRestartPolicyAlways
+	}
 	return source.Spec.RestartPolicy != corev1.RestartPolicyAlways || slices.ContainsFunc(source.Spec.InitContainers, isStep)
 }
 
-// isCompletedRun reports whether a finished Pod was meant to end, and has done so by itself. Only the kubelet's intervention sets a reason.
+// isCompletedRun reports whether a finished Pod was meant to end, and has done so by itself.
 func isCompletedRun(source *corev1.Pod) bool {
-	isDisrupted := findCondition(source, corev1.DisruptionTarget).Status == corev1.ConditionTrue
-	return source.Spec.RestartPolicy != corev1.RestartPolicyAlways && source.Status.Reason == "" && !isDisrupted
+	return source.Spec.RestartPolicy != corev1.RestartPolicyAlways && !isDisrupted(source)
+}
+
+// isDisrupted reports whether Kubernetes has ended a Pod. Only the kubelet's intervention sets a reason.
+func isDisrupted(source *corev1.Pod) bool {
+	return source.Status.Reason != "" || findCondition(source, corev1.DisruptionTarget).Status == corev1.ConditionTrue
+}
+
+// findFinalExit returns when a container has ended a Pod that was meant to keep running, or else zero. Only a container with a
+// restartPolicy of its own can do that.
+func findFinalExit(source *corev1.Pod, container string) time.Time {
+	mayStayDown := slices.ContainsFunc(slices.Concat(source.Spec.InitContainers, source.Spec.Containers), func(c corev1.Container) bool {
+		return c.Name == container && c.RestartPolicy != nil && *c.RestartPolicy != corev1.ContainerRestartPolicyAlways
+	})
+	if !mayStayDown || source.Spec.RestartPolicy != corev1.RestartPolicyAlways || isDisrupted(source) {
+		return time.Time{}
+	}
+
+	for _, s := range listStatuses(source) {
+		if s.Name == container && s.State.Terminated != nil && !isDone(source, s) {
+			return s.State.Terminated.FinishedAt.Time
+		}
+	}
+	return time.Time{}
 }
 
 func isReady(source *corev1.Pod) bool {

@@ -107,9 +107,8 @@ func MayChange(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer
 
 	keepsCrashing := slices.ContainsFunc(listStatuses(source), func(s corev1.ContainerStatus) bool {
 		// During a back-off, the kubelet can show the last exit instead.
-		isWaiting := s.State.Waiting != nil && s.State.Waiting.Reason == backOffReason
 		hasExited := s.State.Terminated != nil && s.State.Terminated.ExitCode != 0
-		return (isWaiting || hasExited) && s.RestartCount >= maxRestarts && source.DeletionTimestamp == nil
+		return (awaitsRestart(s) || hasExited) && s.RestartCount >= maxRestarts && source.DeletionTimestamp == nil
 	})
 	isNewFailure := keepsCrashing && !slices.Contains(u.Status.FailingWorkloads, nameWorkload(c))
 	isEnding := source.DeletionTimestamp != nil || p.isFinished

@@ -53,7 +53,7 @@ func hasHelmFailed(u *candorv1alpha1.ImageUpdate) bool {
 	return obstacle.IsDeployerFailing(u) && u.Status.Origin.Kind == deployer.KindHelmRelease && !u.Status.PullRequest.DeployerFailedBefore
 }
 
-// recordBaseline notes whether the workload fails without a new version. Once it has one, its earlier state can no longer be observed.
+// recordBaseline notes whether the workload fails without a new version. Once it has one, only its remaining old Pods can show that.
 func recordBaseline(u *candorv1alpha1.ImageUpdate, o *Observation, earlier pods) {
 	name, failing := nameWorkload(o.Container), u.Status.FailingWorkloads
 	isListed := slices.Contains(failing, name)
@@ -67,7 +67,7 @@ func recordBaseline(u *candorv1alpha1.ImageUpdate, o *Observation, earlier pods)
 	switch {
 	case isListed && (o.IsGone || o.pods.withoutHistory().without(isFailedAttempt).all(works)):
 		u.Status.FailingWorkloads = slices.DeleteFunc(slices.Clone(failing), func(other string) bool { return other == name })
-	case isListed, isDeployedTo(u, o.Container, ""), len(failing) == candorv1alpha1.MaxRollouts:
+	case isListed, isDeployedTo(u, o.Container, "") && !earlier.areFailing(), len(failing) == candorv1alpha1.MaxRollouts:
 		// The stored result stands.
 	case earlier.without(isFailedAttempt).withoutHistory().has(hasFailed) && !earlier.withoutHistory().has(isSuccess):
 		u.Status.FailingWorkloads = append(slices.Clip(failing), name)

@@ -58,6 +58,16 @@ func (s podSpec) build(now time.Time) *corev1.Pod {
 	case "crashed once":
 		wait("CrashLoopBackOff")
 		status.RestartCount = 1
+	case "restarting all":
+		wait("RestartingAllContainers")
+		status.RestartCount = 14
+	case "ended", "shut down":
+		pod.Spec.Containers[0].RestartPolicy = new(corev1.ContainerRestartPolicyNever)
+		pod.Status.Phase = corev1.PodFailed
+		status.State.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1, FinishedAt: since}
+		if s.state == "shut down" {
+			pod.Status.Reason = "Terminated"
+		}
 	case "unpullable":
 		wait("ImagePullBackOff")
 		status.ImageID = ""
@@ -110,6 +120,7 @@ func TestRecord(t *testing.T) {
 	const hour = time.Hour
 	old := podSpec{oldTag, "ready", hour}
 	crash, works := podSpec{newTag, "crashing", hour}, podSpec{newTag, "ready", hour}
+	oldCrash, ended := podSpec{oldTag, "crashing", hour}, podSpec{newTag, "ended", time.Second}
 
 	for _, c := range []struct {
 		name, kind string
@@ -146,6 +157,19 @@ func TestRecord(t *testing.T) {
 		{"an older restart", "StatefulSet", []pods{{{oldTag, "crashing", time.Second}}, {crash}}, "1.0.1 Failed Crash;"},
 		{"an older failure that had ended", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {old}, {crash}}, "1.0.1 Failed Crash;"},
 		{"an older failure that the version cures", "StatefulSet", []pods{{{oldTag, "crashing", hour}}, {works}}, "1.0.1 Running;"},
+		{"old Pods that begin to crash too", "Deployment", []pods{{old, {newTag, "unready", 0}}, {oldCrash, crash}}, "1.0.1 Blocked Crash;"},
+		{"old Pods that are unready too", "Deployment", []pods{{{oldTag, "unready", time.Minute}, crash}}, "1.0.1 Blocked Crash;"},
+		{"old Pods that recover first", "Deployment", []pods{{old, works}, {oldCrash, crash}, {old, crash}}, "1.0.1 Blocked Crash;"},
+		{"the recovery of both versions", "Deployment", []pods{{old, works}, {oldCrash, crash}, {works}}, "1.0.1 Running;"},
+		{"one old Pod that crashes too", "Deployment", []pods{{old, works}, {old, oldCrash, crash}}, "1.0.1 Failed Crash;"},
+		{"an old Pod that has just moved", "Deployment", []pods{{{oldTag, "ready", 0}, crash}, {old, crash}}, "1.0.1 Failed Crash;"},
+		{"an old Pod without a node", "Deployment", []pods{{{oldTag, "unscheduled", hour}, crash}}, "1.0.1 Failed Crash;"},
+		{"restarts of all containers", "Deployment", []pods{{old, {newTag, "restarting all", hour}}}, "1.0.1 Failed Crash;"},
+		{"an exit that ends the Pod", "Deployment", []pods{{old, ended}}, "1.0.1 Failed Crash;"},
+		{"an ended Pod beside its replacement", "Deployment", []pods{{old, ended, {newTag, "ready", 0}}}, "1.0.1 Failed Crash;"},
+		{"a replacement that works", "Deployment", []pods{{old, ended}, {{newTag, "ended", hour}, works}}, "1.0.1 Running;"},
+		{"a Pod that its node has ended", "Deployment", []pods{{old, {newTag, "shut down", time.Second}}}, ""},
+		{"a lasting crash beside a young one", "Deployment", []pods{{works}, {crash, {newTag, "crashing", time.Second}}}, "1.0.1 Running;"},
 		{"one crashing Pod after a success", "Deployment", []pods{{works, works}, {works, crash}}, "1.0.1 Running;"},
 		{"a short back-off after a success", "Deployment", []pods{{works}, {{newTag, "crashing", time.Second}}}, "1.0.1 Running;"},
 		{"an outage on the first day", "Deployment", []pods{{works}, {crash}}, "1.0.1 Failed Crash;"},

@@ -20,6 +20,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 )
 
 const jobKind, cronJobKind = "Job", "CronJob"
@@ -38,6 +39,16 @@ type workload struct {
 	hasTimedOut bool
 	// isRejected is true if the controller has gone back from the template. isAnalyzed is true if an analysis of its Pods was the reason.
 	isRejected, isAnalyzed bool
+	// isAnalysisBroken is true if the reason was that the analysis could not run, as when its metrics provider is down.
+	isAnalysisBroken bool
+	// rejectionTime is set for a controller whose status does not show which template it has rejected.
+	rejectionTime time.Time
+}
+
+// blamesTemplate reports whether the controller's rejection speaks against a template whose rollout began at start.
+func (w workload) blamesTemplate(start time.Time) bool {
+	isEarlier := !w.rejectionTime.IsZero() && w.rejectionTime.Before(start)
+	return w.isRejected && !w.isAnalysisBroken && !isEarlier
 }
 
 // workloadResource has the fields of all kinds of workloads that matter. Argo Rollouts and OpenShift follow the Deployment's.
@@ -89,6 +100,7 @@ func (o *Observation) SetWorkload(object *unstructured.Unstructured) error {
 	case "RolloutAborted":
 		w.isRejected = true
 		w.isAnalyzed = strings.Contains(progress.Message, "assessed Failed")
+		w.isAnalysisBroken = strings.Contains(progress.Message, "assessed Error")
 	default:
 		w.deadline = max(startDeadline, time.Duration(ptr.Deref(spec.ProgressDeadlineSeconds, 0))*time.Second)
 	}
@@ -98,8 +110,16 @@ func (o *Observation) SetWorkload(object *unstructured.Unstructured) error {
 // SetCanary includes the Canary with which Flagger tries the workload's template. The caller adds the primary's Pods too, because those
 // are the ones that the template must replace. A Canary also fails if its Pods never start.
 func (o *Observation) SetCanary(object *unstructured.Unstructured) {
-	phase, _, _ := unstructured.NestedString(object.Object, "status", "phase")
-	o.workload.isRejected = phase == "Failed"
+	status := deployer.Read[struct {
+		Phase      string
+		Conditions []metav1.Condition
+	}](object.Object["status"])
+	o.workload.isRejected = status.Phase == "Failed"
+
+	// The phase stays until Flagger notices the next template. It renews the status's own time meanwhile, but not the condition's.
+	if promoted := meta.FindStatusCondition(status.Conditions, "Promoted"); promoted != nil {
+		o.workload.rejectionTime = promoted.LastTransitionTime.Time
+	}
 }
 
 // AddJob includes one of the workload's Jobs. It must follow AddPod. A Job can delete its Pods when it fails, so only the Job shows that.
@@ -124,11 +144,11 @@ func (o *Observation) AddJob(job *batchv1.Job) {
 		run.trouble = candorv1alpha1.FailureJob
 		// A Job that has passed its deadline may never have had a node. One that has used up its retries has had exits.
 		isExhausted := failure.Reason != batchv1.JobReasonDeadlineExceeded
-		isDisrupted := !hasAttempt && isExhausted && job.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever // failed Pods would remain
-		run.hasStarted = attempt.hasStarted || (!hasAttempt && isExhausted && !isDisrupted)
+		hasLostPods := !hasAttempt && isExhausted && job.Spec.Template.Spec.RestartPolicy == corev1.RestartPolicyNever // failed Pods would remain
+		run.hasStarted = attempt.hasStarted || (!hasAttempt && isExhausted && !hasLostPods)
 		run.hasPod = hasAttempt
 		isEvicted := hasAttempt && !attempt.hasStarted
-		if isDisrupted || isEvicted || attempt.trouble == candorv1alpha1.FailureRestOfPod {
+		if hasLostPods || isEvicted || attempt.trouble == candorv1alpha1.FailureRestOfPod {
 			run.trouble = candorv1alpha1.FailureRestOfPod
 		}
 	case !hasHadPods && !ptr.Deref(job.Spec.Suspend, false) && o.Time.Sub(run.created) >= waitTime:
