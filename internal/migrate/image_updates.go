@@ -30,6 +30,7 @@ var storedVeto = regexp.MustCompile(`^(?:\S+ ){1,3}adds \S+ \(`)
 // rules may contradict. It changes no other status.
 func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 	rejudgeRollouts(status)
+	splitFields(status)
 
 	check := status.RegistryCheck
 	if check == nil {

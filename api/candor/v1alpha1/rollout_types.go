@@ -9,7 +9,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 const (
 	// MaxRollouts is the maximum length of status.rollouts, status.failingWorkloads and spec.formerContainers.
 	MaxRollouts = 32
-	// MaxOutcomes is the maximum length of status.pullRequest.outcomes.
+	// MaxOutcomes is the maximum length of status.pullRequest.otherOutcomes and status.pullRequest.comparisons.
 	MaxOutcomes = 16
 	// MaxPullRequestEvents is the maximum length of status.pullRequestHistory.
 	MaxPullRequestEvents = 16
@@ -33,34 +33,6 @@ const (
 	RolloutFailed RolloutState = "Failed"
 	// RolloutTakenBack means that a user has rolled the version back, or has reverted its pull request.
 	RolloutTakenBack RolloutState = "TakenBack"
-)
-
-// Further states of a candidate's stagingResult, which can also be Failed or TakenBack.
-const (
-	// StagingProven means that staging has run the version for the policy's fixes.after.hours.
-	StagingProven RolloutState = "Proven"
-	// StagingOnTrial means that staging has run the version for a shorter time.
-	StagingOnTrial RolloutState = "OnTrial"
-	// StagingDown means that staging has run the version, but that none of a workload's Pods works now.
-	StagingDown RolloutState = "Down"
-	// StagingPending means that staging's update to the version is queued, open or being deployed.
-	StagingPending RolloutState = "Pending"
-	// StagingMayBeShared is like StagingPending, but staging's pull request edits a file that this namespace can use too.
-	StagingMayBeShared RolloutState = "MayBeShared"
-	// StagingDeclined means that a user has closed staging's pull request for the version.
-	StagingDeclined RolloutState = "Declined"
-	// StagingUnknown means that staging has neither run the version nor an update to it.
-	StagingUnknown RolloutState = "Unknown"
-	// StagingUnproven means that the state has been Unknown for seven days, so that the update needs a review instead.
-	StagingUnproven RolloutState = "Unproven"
-	// StagingAbsent means that no staging namespace has the image.
-	StagingAbsent RolloutState = "Absent"
-	// StagingShared means that one value in Git sets the version here and in staging.
-	StagingShared RolloutState = "Shared"
-	// StagingUrgent means that the update does not wait, because it removes a new exploit.
-	StagingUrgent RolloutState = "Urgent"
-	// StagingAwaited means that the candidate is in staging, and that an update in another namespace waits for it.
-	StagingAwaited RolloutState = "Awaited"
 )
 
 // FailureCause is the reason why a rollout has failed or is blocked. Clients must accept unknown values.
@@ -152,6 +124,10 @@ type Rollout struct {
 	// +optional
 	OutageTime metav1.Time `json:"outageTime,omitzero"`
 
+	// deletionTime is the time when Candor saw that the workload of a failed rollout was gone. The failure ends seven days later.
+	// +optional
+	DeletionTime metav1.Time `json:"deletionTime,omitzero"`
+
 	// stuckPod is a Pod that does not work with the version, and that its StatefulSet does not replace, although that has another image now.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -172,7 +148,7 @@ func (r *Rollout) Version() string {
 
 // RolloutResult is what the rollouts elsewhere have shown about a version. It does not name another namespace.
 type RolloutResult struct {
-	// state is Failed, TakenBack or Running. A stagingResult has further states.
+	// state is Failed, TakenBack or Running.
 	// +required
 	State RolloutState `json:"state,omitempty"`
 
@@ -185,18 +161,17 @@ type RolloutResult struct {
 	// +kubebuilder:validation:MaxLength=253
 	Cluster string `json:"cluster,omitempty"`
 
-	// url is the address of the pull request that has the result, or that an update waits for.
+	// url is the address of the pull request that has the result.
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// release identifies the version and its images. It is set only in status.pullRequest.outcomes. The format is internal to Candor.
+	// release is never set. This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Release string `json:"release,omitempty"`
 
-	// time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-	// the wait. This field is unset if it is unknown.
+	// time is the time when the version reached the state. This field is unset if that is unknown.
 	// +optional
 	Time metav1.Time `json:"time,omitzero"`
 }

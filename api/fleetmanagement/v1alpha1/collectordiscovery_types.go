@@ -106,11 +106,15 @@ type CollectorConflict struct {
 	// +kubebuilder:validation:MaxLength=512
 	CollectorID string `json:"collectorID,omitempty"`
 
-	// crName is the name of the Collector resource that has the ID or the name. If that resource is in another namespace, the name starts
-	// with the namespace and a slash.
+	// crName is the name of the Collector resource that has the ID or the name.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	CRName string `json:"crName,omitempty"`
+
+	// crNamespace is the namespace of that Collector resource. This field is unset for the discovery's target namespace.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	CRNamespace string `json:"crNamespace,omitempty"`
 
 	// reason is the cause of the conflict: NotOwnedByDiscovery, OwnedByOtherDiscovery or NameSanitizationFailed.
 	// +required

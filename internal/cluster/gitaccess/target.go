@@ -14,7 +14,6 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/fixes/staging"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -94,7 +93,7 @@ func (s *Session) locate(ctx context.Context) error {
 // IsRefused reports whether the target forbids all requests. The recorded repository remains accessible for an open pull
 // request, and for the comments and outcomes of an image that has lost its workloads.
 func (s *Session) IsRefused() bool {
-	hasTexts := len(s.Record.Others) > 0 || staging.HasOwnOutcomes(s.Record.Outcomes)
+	hasTexts := len(s.Record.Others) > 0 || len(s.Record.Outcomes) > 0
 	needsRepository := s.Record.IsOpen() || (hasTexts && len(s.Update.Spec.Containers) == 0)
 	staysAccessible := needsRepository && s.Target.Repo != nil
 	return s.Target.Refusal != nil && !staysAccessible

@@ -110,7 +110,9 @@ func (s *CollectorDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv
 	status.StaleCollectors, status.StaleTotal = truncateForStatus(plan.Stale), int32(len(plan.Stale))
 	status.Conflicts, status.ConflictsTotal = nil, int32(len(plan.Conflicts))
 	for _, c := range truncateForStatus(plan.Conflicts) {
-		status.Conflicts = append(status.Conflicts, fleetmanagementv1alpha1.CollectorConflict{CollectorID: c.ID, CRName: c.Name, Reason: c.Reason})
+		status.Conflicts = append(status.Conflicts, fleetmanagementv1alpha1.CollectorConflict{
+			CollectorID: c.ID, CRName: c.Name, CRNamespace: c.OtherNamespace, Reason: c.Reason,
+		})
 	}
 	changed := !equality.Semantic.DeepEqual(before, status)
 	return run.finish(plan, failure, changed, &status.LastSyncTime, &status.LastSuccessTime, func(id string) bool {
@@ -185,9 +187,8 @@ func (s *CollectorDiscoverySyncer) findElsewhere(ctx context.Context, namespace 
 		}
 
 		// The list has no order, which must not cause a write.
-		name := truncate(client.ObjectKeyFromObject(c).String(), maxConflictName)
-		if other := elsewhere[c.Spec.ID]; other == nil || name < other.Name {
-			elsewhere[c.Spec.ID] = &discovery.Resource{Name: name, Discovery: s.kind.createdBy(c)}
+		if other := elsewhere[c.Spec.ID]; other == nil || c.Namespace+"/"+c.Name < other.OtherNamespace+"/"+other.Name {
+			elsewhere[c.Spec.ID] = &discovery.Resource{Name: c.Name, OtherNamespace: c.Namespace, Discovery: s.kind.createdBy(c)}
 		}
 	}
 	return elsewhere, nil

@@ -134,7 +134,7 @@ func TestACollectorOfAnotherNamespaceIsAConflict(t *testing.T) {
 	result.AfterStatusUpdate()
 	g.Expect(f.discovery.Status.CollectorsManaged).To(BeEquivalentTo(2))
 	g.Expect(f.discovery.Status.Conflicts).To(ConsistOf(fleetmanagementv1alpha1.CollectorConflict{
-		CollectorID: "c000", CRName: "payments/own-c000", Reason: fleetmanagementv1alpha1.ConflictNotOwned,
+		CollectorID: "c000", CRName: "own-c000", CRNamespace: "payments", Reason: fleetmanagementv1alpha1.ConflictNotOwned,
 	}))
 	g.Expect(f.recorder.Events).To(Receive(ContainSubstring("c001, c002")))
 	g.Expect(f.recorder.Events).To(Receive(ContainSubstring("Collector payments/own-c000 ")))

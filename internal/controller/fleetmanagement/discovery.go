@@ -51,8 +51,6 @@ const (
 	missingNamespaceRetryDelay = time.Minute
 	// maxStatusItems is the maximum number of items in each status list. maxIDLength is the maximum ID length in the status, in bytes.
 	maxStatusItems, maxIDLength = 100, 512
-	// maxConflictName is the maximum length of crName in status.conflicts, in characters.
-	maxConflictName = 253
 	// maxConflictEvents is the maximum number of conflict events per reconciliation.
 	maxConflictEvents = 10
 	// lastSyncAccuracy is how far status.lastSyncTime can fall behind before the controller forces a status update.

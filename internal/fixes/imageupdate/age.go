@@ -62,8 +62,8 @@ func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate
 	// A penalty is -1, so comparing b with a sorts the candidates without one first.
 	return slices.MinFunc(waiting, func(a, b *candorv1alpha1.Candidate) int {
 		return cmp.Or(
-			slices.Compare(penalties(b), penalties(a)), cmp.Compare(rankStaging(b), rankStaging(a)),
-			WaitsUntil(a).Compare(WaitsUntil(b)), unknownUntil(a).Compare(unknownUntil(b)),
+			slices.Compare(penalties(b), penalties(a)), cmp.Compare(effectOfStaging(b), effectOfStaging(a)),
+			WaitsUntil(a).Compare(WaitsUntil(b)), reviewTimeOf(a).Compare(reviewTimeOf(b)),
 		)
 	})
 }

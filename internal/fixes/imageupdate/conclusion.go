@@ -38,6 +38,8 @@ type SearchFacts struct {
 	ScanRemedy string
 	// ScanObstacle is set if a scan that only the advice needs cannot start.
 	ScanObstacle string
+	// StagingWait explains why staging holds back the awaited candidate.
+	StagingWait string
 }
 
 // Conclude returns the Conclusion for an ImageUpdate that has verdicts on all candidates that can be proposed, and whose offer is
@@ -73,7 +75,7 @@ func concludeSearch(u *candorv1alpha1.ImageUpdate, facts SearchFacts) Conclusion
 	case u.Status.Proposal != nil:
 		return ready(candorv1alpha1.ReasonProposed, Describe(u))
 	case IsHeldByStaging(awaited) && (!isWaiting(awaited) || !AwaitsStaging(awaited)):
-		return ready(candorv1alpha1.ReasonStagingFirst, DescribeChange(u, awaited)+" "+DescribeStaging(awaited, true))
+		return ready(candorv1alpha1.ReasonStagingFirst, DescribeChange(u, awaited)+" "+facts.StagingWait)
 	case awaited != nil:
 		return ready(candorv1alpha1.ReasonTooNew, fmt.Sprintf("%s %s The wait ends at %s.",
 			DescribeCandidate(u, awaited), DescribeWait(awaited), WaitsUntil(awaited).Format(time.RFC3339)))

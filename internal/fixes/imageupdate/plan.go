@@ -226,7 +226,7 @@ func makesNeedless(c, other candorv1alpha1.Candidate) bool {
 
 // isReleasedLater reports whether c waits for longer than other, for its age or for staging.
 func isReleasedLater(c, other candorv1alpha1.Candidate) bool {
-	return isYounger(c, other) || rankStaging(&c) < rankStaging(&other)
+	return isYounger(c, other) || effectOfStaging(&c) < effectOfStaging(&other)
 }
 
 // makesFutile reports whether c's scan has failed on a running image that other must be compared with too.

@@ -35,24 +35,14 @@ func ParseSource(stated string) string {
 	return address
 }
 
-// ParseImageSource is like ParseSource, and adds the tag as a fragment if the image states that version beside the address. A tag such as
-// latest is no evidence, because a base can state it too.
-func ParseImageSource(stated, version, tag string) string {
-	source := ParseSource(stated)
-	isOwn := IsVersioned(tag) && strings.TrimPrefix(version, "v") == strings.TrimPrefix(tag, "v")
-	if tagged := source + "#" + tag; source != "" && isOwn && len(tagged) <= maxSource {
-		return tagged
-	}
-	return source
+// IsOwnVersion reports whether the version that an image states is its tag. A tag such as latest is no evidence, because a base can state
+// it too.
+func IsOwnVersion(stated, tag string) bool {
+	return IsVersioned(tag) && strings.TrimPrefix(stated, "v") == strings.TrimPrefix(tag, "v")
 }
 
-// IsSourceOf reports whether a result of ParseImageSource has the image's tag, or is named like its repository. An image inherits the
-// labels of its base, and ko and Buildah also copy its annotations, so any other address can be that of the base.
-func IsSourceOf(repository, tag, source string) bool {
-	return strings.HasSuffix(source, "#"+tag) || isNamedLike(repository, ParseSource(source))
-}
-
-func isNamedLike(repository, source string) bool {
+// IsNamedLike reports whether a result of ParseSource is named like an image's repository.
+func IsNamedLike(repository, source string) bool {
 	simplify := strings.NewReplacer("-", "", "_", "", ".", "").Replace
 	_, project := splitSource(simplify(strings.ToLower(source)))
 	if len(project) < 2 {

@@ -41,24 +41,21 @@ func TestTheSourceOfABaseIsNotThatOfTheImage(t *testing.T) {
 		"python-worker docker-library/python": false, "nginx nginx/docker-nginx": false,
 	} {
 		repository, project, _ := strings.Cut(pair, " ")
-		NewWithT(t).Expect(IsSourceOf(repository, "1.0", "https://github.com/"+project)).To(Equal(want), pair)
+		NewWithT(t).Expect(IsNamedLike(repository, "https://github.com/"+project)).To(Equal(want), pair)
 	}
 }
 
-func TestASourceUnderAnotherOwnerNeedsTheTagAsItsVersion(t *testing.T) {
+func TestAnImageStatesItsOwnVersionOnlyWithItsTag(t *testing.T) {
 	for name, test := range map[string]struct {
-		fragment, version, tag string
-		want                   bool
+		version, tag string
+		want         bool
 	}{
-		"the same version":              {"", "v1.19.1", "v1.19.1", true},
-		"only the tag has a v":          {"", "1.19.1", "v1.19.1", true},
-		"the version of a base":         {"", "24.04", "v1.19.1", false},
-		"no version":                    {"", "", "v1.19.1", false},
-		"a word that bases have too":    {"", "latest", "latest", false},
-		"a fragment from the publisher": {"#v1.19.1", "", "v1.19.1", false},
+		"the same version":           {"v1.19.1", "v1.19.1", true},
+		"only the tag has a v":       {"1.19.1", "v1.19.1", true},
+		"the version of a base":      {"24.04", "v1.19.1", false},
+		"no version":                 {"", "v1.19.1", false},
+		"a word that bases have too": {"latest", "latest", false},
 	} {
-		source := ParseImageSource("https://github.com/cert-manager/cert-manager"+test.fragment, test.version, test.tag)
-		NewWithT(t).Expect(IsSourceOf("jetstack/cert-manager-controller", test.tag, source)).To(Equal(test.want), name)
-		NewWithT(t).Expect(ParseSource(source)).To(Equal("https://github.com/cert-manager/cert-manager"), name)
+		NewWithT(t).Expect(IsOwnVersion(test.version, test.tag)).To(Equal(test.want), name)
 	}
 }

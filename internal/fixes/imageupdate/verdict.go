@@ -214,7 +214,8 @@ func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	return candorv1alpha1.Candidate{
 		Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Companions: c.Companions, RunningIn: c.RunningIn, PlatformsHash: c.PlatformsHash,
 		FirstSeenTime: c.FirstSeenTime, BuildDates: c.BuildDates, MinimumAgeTime: c.MinimumAgeTime, AdviceOnly: c.AdviceOnly, Commit: c.Commit,
-		BeyondScope: c.BeyondScope, Source: c.Source, Rollback: c.Rollback, RolloutResult: c.RolloutResult, StagingResult: c.StagingResult,
+		BeyondScope: c.BeyondScope, Source: c.Source, StatesOwnVersion: c.StatesOwnVersion,
+		Rollback: c.Rollback, RolloutResult: c.RolloutResult, StagingResult: c.StagingResult,
 	}
 }
 

@@ -51,8 +51,8 @@ func unscanned(u *update)   { candidate(u).Verdict = "" }
 func endOfLife(u *update)   { candidate(u).Reason = candorv1alpha1.UnknownEndOfLife }
 func removesNone(u *update) { candidate(u).Removed = &candorv1alpha1.VulnerabilitySet{} }
 func addsOne(u *update)     { candidate(u).Added = &candorv1alpha1.VulnerabilitySet{Total: 1} }
-func inStaging(state candorv1alpha1.RolloutState) func(*update) {
-	return func(u *update) { candidate(u).StagingResult = &candorv1alpha1.RolloutResult{State: state} }
+func inStaging(state candorv1alpha1.StagingState) func(*update) {
+	return func(u *update) { candidate(u).StagingResult = &candorv1alpha1.StagingResult{State: state} }
 }
 
 func urgent(u *update) {

@@ -9,6 +9,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
 const (
@@ -89,7 +90,7 @@ func describeBadRollout(r *Row) Phrase {
 }
 
 func describeStagingFirst(r *Row) Phrase {
-	return Phrase{Before: doNotMerge, After: " yet, because staging comes first", Advice: imageupdate.DescribeStaging(r.Candidate, true)}
+	return Phrase{Before: doNotMerge, After: " yet, because staging comes first", Advice: staging.Describe(r.Candidate, true)}
 }
 
 func describeEarlierDecline(r *Row) Phrase {

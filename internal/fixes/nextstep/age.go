@@ -6,6 +6,7 @@ package nextstep
 import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
 // findAwaited returns the candidate that waits for its minimum age or for staging, or nil.
@@ -27,7 +28,7 @@ func stepOfAwaited(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 	step := newStep(Waiting, candorv1alpha1.ReasonTooNew, quote(imageupdate.DescribeWait(c)))
 	step.WaitUntil = imageupdate.WaitsUntil(c)
 	if conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonStagingFirst && c.StagingResult != nil {
-		step = newStep(Waiting, candorv1alpha1.ReasonStagingFirst, quote(imageupdate.DescribeStaging(c, true)))
+		step = newStep(Waiting, candorv1alpha1.ReasonStagingFirst, quote(staging.Describe(c, true)))
 		step.statesTime = true
 		step.statesDoubts = !imageupdate.AwaitsStaging(c) // nothing recommends the version
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
 // findProblem returns the rollout that the step is about, or nil. An open pull request comes first if it sets another version, or if it
@@ -128,9 +129,9 @@ func describeRunning(s Step) Sentences {
 		return nil
 	}
 
-	sentences := say(RoleFix, own(rollout.DescribeRunning(s.Candidate)))
+	sentences := say(RoleFix, own(staging.DescribeRunning(s.Candidate)))
 	if imageupdate.StagingStateOf(s.Candidate) == candorv1alpha1.StagingAwaited {
-		sentences = append(sentences, say(RoleFix, own(imageupdate.DescribeStaging(s.Candidate, false)))...)
+		sentences = append(sentences, say(RoleFix, own(staging.Describe(s.Candidate, false)))...)
 	}
 	return sentences
 }

@@ -61,7 +61,7 @@ func newBudget(configured *candorv1alpha1.PullRequestBudget, defaultLimit int) b
 
 // newNamespaceBudget has no default limit for a new exploit, because a flaw in a common library affects many images at once.
 func newNamespaceBudget(configured *candorv1alpha1.PullRequestBudget, priority imageupdate.Priority) budget {
-	defaultLimit := defaultFactors[priority] * imageupdate.DefaultNamespaceBudget
+	defaultLimit := defaultFactors[priority] * candorv1alpha1.DefaultNamespacePullRequests
 	if priority == imageupdate.PriorityNewExploit {
 		defaultLimit = math.MaxInt
 	}
@@ -135,7 +135,7 @@ func Reserve(
 	operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, u *candorv1alpha1.ImageUpdate, id string, priority imageupdate.Priority, now time.Time,
 ) *Wait {
 	attempt := candorv1alpha1.PullRequestAttempt{Namespace: u.Namespace, ID: joinID(id, releaseOf(u)), Time: metav1.NewTime(now)}
-	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*imageupdate.DefaultClusterBudget)
+	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*candorv1alpha1.DefaultClusterPullRequests)
 	share := budget{(cluster.limit + 1) / 2, cluster.window}
 	namespace := newNamespaceBudget(settings.PullRequestBudget, priority)
 
@@ -155,7 +155,7 @@ func Reserve(
 	if !settings.PullRequestBudget.HasLimit() {
 		namespaceWarning = " Unlike the default, a limit that you set also applies to new exploits."
 	}
-	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit.HasLimit(), imageupdate.DefaultClusterBudget)
+	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit.HasLimit(), candorv1alpha1.DefaultClusterPullRequests)
 	last := slices.MaxFunc([]limit{
 		{field, namespace.resetTime(own), namespaceWarning},
 		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTimeFor(attempt, all), clusterWarning},

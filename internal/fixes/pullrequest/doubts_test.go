@@ -47,7 +47,7 @@ var testDoubts = map[candorv1alpha1.Objection]testDoubt{
 		c.Unconfirmed, c.ConfirmedVerdict = critical(1, "CVE-HIDDEN"), candorv1alpha1.VerdictBetter
 	}},
 	candorv1alpha1.ObjectionUnproven: {"staging has not run|not run in staging", false, func(c *candorv1alpha1.Candidate) {
-		c.StagingResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUnproven}
+		c.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnproven}
 	}},
 	candorv1alpha1.ObjectionMajorUpdate: {"major update|to 2.0.0", true, func(c *candorv1alpha1.Candidate) { c.Chart.Images[0].To.Tag = "2.0.0" }},
 }

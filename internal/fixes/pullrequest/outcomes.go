@@ -54,7 +54,7 @@ func (d Description) updateMarker() string {
 }
 
 // WithOutcome returns the description of a merged pull request with a cluster's outcome at its start, in the place of an earlier one.
-func WithOutcome(pull *forge.PullRequest, outcome candorv1alpha1.RolloutResult) string {
+func WithOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome) string {
 	body := outcomeLine.ReplaceAllStringFunc(pull.Body, func(line string) string {
 		if outcomeLine.FindStringSubmatch(line)[1] == outcome.Cluster {
 			return ""
@@ -67,20 +67,20 @@ func WithOutcome(pull *forge.PullRequest, outcome candorv1alpha1.RolloutResult) 
 }
 
 // HasOutcome reports whether another ImageUpdate or an earlier check has written an outcome's state.
-func HasOutcome(pull *forge.PullRequest, outcome candorv1alpha1.RolloutResult) bool {
-	return slices.ContainsFunc(listWritten(pull), func(o candorv1alpha1.RolloutResult) bool {
+func HasOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome) bool {
+	return slices.ContainsFunc(listWritten(pull), func(o candorv1alpha1.ClusterOutcome) bool {
 		return o.Cluster == outcome.Cluster && o.State == outcome.State
 	})
 }
 
-func describeOutcome(outcome candorv1alpha1.RolloutResult) string {
+func describeOutcome(outcome candorv1alpha1.ClusterOutcome) string {
 	when := outcome.Time.UTC().Format(imageupdate.MinuteLayout)
 	switch outcome.State {
-	case candorv1alpha1.RolloutRunning:
+	case candorv1alpha1.StagingRunning:
 		return "all Pods were ready with this update at " + when
-	case candorv1alpha1.RolloutFailed:
+	case candorv1alpha1.StagingFailed:
 		return "this update has failed at " + when
-	case candorv1alpha1.RolloutTakenBack:
+	case candorv1alpha1.StagingTakenBack:
 		return "this update was taken back"
 	case candorv1alpha1.StagingDown:
 		return "a workload is down with this update"
@@ -89,15 +89,15 @@ func describeOutcome(outcome candorv1alpha1.RolloutResult) string {
 	}
 }
 
-func listWritten(pull *forge.PullRequest) []candorv1alpha1.RolloutResult {
-	var outcomes []candorv1alpha1.RolloutResult
+func listWritten(pull *forge.PullRequest) []candorv1alpha1.ClusterOutcome {
+	var outcomes []candorv1alpha1.ClusterOutcome
 	for _, match := range outcomeLine.FindAllStringSubmatch(pull.Body, -1) {
 		seconds, err := strconv.ParseInt(match[4], 10, 64)
-		isUndated := seconds <= 0 && match[3] == string(candorv1alpha1.RolloutRunning)
+		isUndated := seconds <= 0 && match[3] == string(candorv1alpha1.StagingRunning)
 		if err != nil || isUndated || pull.State != forge.Merged || match[5] != pull.Commit {
 			continue
 		}
-		outcome := candorv1alpha1.RolloutResult{Cluster: match[1], Release: match[2], State: candorv1alpha1.RolloutState(match[3])}
+		outcome := candorv1alpha1.ClusterOutcome{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingState(match[3])}
 		if seconds > 0 {
 			outcome.Time = metav1.Unix(seconds, 0)
 		}
@@ -118,14 +118,14 @@ func KeepMarkers(pull *forge.PullRequest) *forge.PullRequest {
 }
 
 // ListOutcomes returns what some pull requests show about the updates of other clusters than the named one.
-func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, cluster string) []candorv1alpha1.RolloutResult {
-	var all []candorv1alpha1.RolloutResult
+func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, cluster string) []candorv1alpha1.ClusterOutcome {
+	var all []candorv1alpha1.ClusterOutcome
 	for _, pull := range pulls {
 		outcomes := listWritten(pull)
 		// Gitea forgets the name of a deleted branch. A merge without an outcome only adds a link, so a copied marker can do no harm.
 		isOwn := ownBranch.MatchString(pull.Branch) || pull.State == forge.Merged
 		if match := updateLine.FindStringSubmatch(pull.Body); match != nil && isOwn {
-			opened := candorv1alpha1.RolloutResult{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingPending}
+			opened := candorv1alpha1.ClusterOutcome{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingPending}
 			switch {
 			case pull.State == forge.Closed:
 				opened.State = candorv1alpha1.StagingDeclined
@@ -134,13 +134,12 @@ func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, clu
 			case match[3] == anySource, match[3] == staging.SourceHash(u):
 				opened.State = candorv1alpha1.StagingMayBeShared
 			}
-			if !slices.ContainsFunc(outcomes, func(o candorv1alpha1.RolloutResult) bool { return o.Cluster == opened.Cluster }) {
+			if !slices.ContainsFunc(outcomes, func(o candorv1alpha1.ClusterOutcome) bool { return o.Cluster == opened.Cluster }) {
 				outcomes = append(outcomes, opened)
 			}
 		}
 
 		for _, outcome := range outcomes {
-			outcome.OtherNamespace = true
 			outcome.URL = URL(pull)
 			if outcome.Cluster != staging.NameOf(cluster) {
 				all = append(all, outcome)
@@ -153,12 +152,12 @@ func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, clu
 // NoteOutcomes returns the Record with what some pull requests show. It keeps the unfinished ones only for a staging cluster, so that an
 // update that waits for none is not written for them.
 func NoteOutcomes(f Facts, pulls []*forge.PullRequest) Record {
-	read := slices.DeleteFunc(ListOutcomes(f.Update, pulls, f.Cluster), func(o candorv1alpha1.RolloutResult) bool {
+	read := slices.DeleteFunc(ListOutcomes(f.Update, pulls, f.Cluster), func(o candorv1alpha1.ClusterOutcome) bool {
 		isStaging := f.Settings.After != nil && staging.ListsCluster(f.Settings.After, o.Cluster)
-		isKnown := slices.ContainsFunc(f.Record.Outcomes, func(stored candorv1alpha1.RolloutResult) bool { return stored.URL == o.URL })
-		return !isStaging && !isKnown && !slices.Contains([]candorv1alpha1.RolloutState{candorv1alpha1.RolloutFailed, candorv1alpha1.RolloutTakenBack, candorv1alpha1.RolloutRunning}, o.State)
+		isKnown := slices.ContainsFunc(f.Record.OtherOutcomes, func(stored candorv1alpha1.ClusterOutcome) bool { return stored.URL == o.URL })
+		return !isStaging && !isKnown && !rollout.IsResult(o)
 	})
-	f.Record.Outcomes = staging.WithRead(f.Update, f.Record.Outcomes, read)
+	f.Record.OtherOutcomes = staging.WithRead(f.Update, f.Record.OtherOutcomes, read)
 	return f.Record
 }
 
@@ -195,7 +194,8 @@ func (f Facts) mustReadOutcomes() bool {
 
 // hasNewOutcomes reports whether the imageupdate controller has yet to see what this check has read.
 func (f Facts) hasNewOutcomes() bool {
-	return !equality.Semantic.DeepEqual(f.Record.Outcomes, recordOf(f.Update).Outcomes)
+	stored := recordOf(f.Update)
+	return !equality.Semantic.DeepEqual(f.Record.OtherOutcomes, stored.OtherOutcomes) || !slices.Equal(f.Record.Comparisons, stored.Comparisons)
 }
 
 // mustCompareWithStaging reports whether only the edit can show that staging's pull request changes this update's value too.
@@ -204,20 +204,18 @@ func (f Facts) mustCompareWithStaging() bool {
 	if imageupdate.StagingStateOf(c) != candorv1alpha1.StagingMayBeShared || f.Base.Refusal != nil || Subject(f.Update) == nil {
 		return false
 	}
-	return !slices.ContainsFunc(f.Record.Outcomes, func(o candorv1alpha1.RolloutResult) bool { return o.Cluster == "" && o.URL == c.StagingResult.URL })
+	return staging.FindComparison(&f.Record, c, c.StagingResult.URL) == nil
 }
 
-// NoteSharing returns the Record with an outcome that says whether staging's pull request, if it is among the open ones, makes the edit.
+// NoteSharing returns the Record with a comparison of the edit and staging's pull request, if that is among the open ones.
 func NoteSharing(f Facts, open []*forge.PullRequest) Record {
 	c := f.awaited()
-	outcome := candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending, OtherNamespace: true, URL: c.StagingResult.URL, Release: rollout.IDOf(c)}
-	for _, pull := range open {
-		if URL(pull) == outcome.URL && f.hasEdit() && IsBranchFor(pull.Branch, ChangeNameFor(f.Base.Name, *f.Edit, c.Version(), c.Digest)) {
-			outcome.State = candorv1alpha1.StagingShared
-		}
-	}
+	comparison := candorv1alpha1.EditComparison{URL: c.StagingResult.URL, Release: rollout.IDOf(c)}
+	comparison.Shared = f.hasEdit() && slices.ContainsFunc(open, func(pull *forge.PullRequest) bool {
+		return URL(pull) == comparison.URL && IsBranchFor(pull.Branch, ChangeNameFor(f.Base.Name, *f.Edit, c.Version(), c.Digest))
+	})
 
-	outcomes := f.Record.Outcomes
-	f.Record.Outcomes = append(slices.Clone(outcomes[:min(len(outcomes), candorv1alpha1.MaxOutcomes-1)]), outcome)
+	earlier := f.Record.Comparisons
+	f.Record.Comparisons = append(slices.Clone(earlier[max(len(earlier)+1-candorv1alpha1.MaxOutcomes, 0):]), comparison)
 	return f.Record
 }

@@ -21,8 +21,8 @@ func newMerged(body string) *forge.PullRequest {
 	return &forge.PullRequest{URL: "https://git.test/1", State: forge.Merged, Commit: "c0ffee", Body: body}
 }
 
-func newOutcome(cluster string, state candorv1alpha1.RolloutState) candorv1alpha1.RolloutResult {
-	return candorv1alpha1.RolloutResult{Cluster: cluster, State: state, Release: rollout.ReleaseID("b", ""), Time: metav1.Unix(1e9, 0)}
+func newOutcome(cluster string, state candorv1alpha1.StagingState) candorv1alpha1.ClusterOutcome {
+	return candorv1alpha1.ClusterOutcome{Cluster: cluster, State: state, Release: rollout.ReleaseID("b", ""), Time: metav1.Unix(1e9, 0)}
 }
 
 func readStates(pull *forge.PullRequest) (states []string) {
@@ -34,9 +34,9 @@ func readStates(pull *forge.PullRequest) (states []string) {
 
 func TestADescriptionHasTheLatestOutcomeOfEachCluster(t *testing.T) {
 	g, pull := NewWithT(t), newMerged("Update web\n\nRelease notes")
-	for _, outcome := range []candorv1alpha1.RolloutResult{
-		newOutcome("staging", candorv1alpha1.RolloutFailed), newOutcome("lab", candorv1alpha1.RolloutFailed), newOutcome("production", candorv1alpha1.RolloutFailed),
-		newOutcome("staging", candorv1alpha1.RolloutRunning),
+	for _, outcome := range []candorv1alpha1.ClusterOutcome{
+		newOutcome("staging", candorv1alpha1.StagingFailed), newOutcome("lab", candorv1alpha1.StagingFailed), newOutcome("production", candorv1alpha1.StagingFailed),
+		newOutcome("staging", candorv1alpha1.StagingRunning),
 	} {
 		pull.Body = strings.ReplaceAll(strings.ReplaceAll(WithOutcome(pull, outcome), "\r\n", "\n"), "\n", "\r\n") // as after an edit in a browser
 		g.Expect(HasOutcome(pull, outcome)).To(BeTrue())
@@ -49,7 +49,7 @@ func TestADescriptionHasTheLatestOutcomeOfEachCluster(t *testing.T) {
 
 func TestTheMarkerOfAnOutcomeStaysReadable(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(WithOutcome(newMerged("Text"), newOutcome("staging", candorv1alpha1.RolloutRunning))).To(Equal(
+	g.Expect(WithOutcome(newMerged("Text"), newOutcome("staging", candorv1alpha1.StagingRunning))).To(Equal(
 		"<!-- candor outcome staging 1e57b933b0a78203 Running 1000000000 c0ffee -->\n" +
 			"**In cluster `staging`, all Pods were ready with this update at 2001-09-09 01:46 UTC.**\n\nText"))
 	g.Expect(readStates(newMerged("<!-- candor outcome staging 1 Failed 1 c0ffee later=field -->"))).To(ConsistOf("staging Failed"))
@@ -57,7 +57,7 @@ func TestTheMarkerOfAnOutcomeStaysReadable(t *testing.T) {
 
 func TestAnOutcomeCountsOnlyInTheMergedPullRequestThatItWasWrittenFor(t *testing.T) {
 	g := NewWithT(t)
-	body := WithOutcome(newMerged(""), newOutcome("staging", candorv1alpha1.RolloutRunning))
+	body := WithOutcome(newMerged(""), newOutcome("staging", candorv1alpha1.StagingRunning))
 
 	copied, unmerged := newMerged(body), newMerged(body)
 	copied.Commit = "other"

@@ -34,11 +34,11 @@ func (r *room) take(c claim, settings *imageupdate.Settings) *Wait {
 	}
 
 	configured, field := maxOpen(settings)
-	if limit := cmp.Or(configured, int32(defaultFactors[c.priority]*imageupdate.DefaultMaxOpen)); r.open[u.Namespace]+added > limit {
+	if limit := cmp.Or(configured, int32(defaultFactors[c.priority]*candorv1alpha1.DefaultOpenPullRequests)); r.open[u.Namespace]+added > limit {
 		return &Wait{
 			Reason: candorv1alpha1.WaitOpenLimit,
 			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). Merge one, close one to decline its version, or raise %s.%s",
-				limit, field, warnAboutDefault(configured > 0, imageupdate.DefaultMaxOpen)),
+				limit, field, warnAboutDefault(configured > 0, candorv1alpha1.DefaultOpenPullRequests)),
 		}
 	}
 	if wait := Reserve(&r.operating, settings, u, ReservationID(u), c.priority, r.now); wait != nil {

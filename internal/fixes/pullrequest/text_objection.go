@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
 // The reviewer reads the pull request instead of the plugin, so Candor's own one states each reason for a review.
@@ -111,7 +112,7 @@ func lacksCorrection(u *candorv1alpha1.ImageUpdate, r *Record, own string) bool 
 
 // writeRunning states what staging or another namespace has shown.
 func (d Description) writeRunning(b *strings.Builder) {
-	if text := rollout.DescribeRunning(d.Update.Status.Offer()); text != "" {
+	if text := staging.DescribeRunning(d.Update.Status.Offer()); text != "" {
 		fmt.Fprintf(b, "\n%s\n\n%s\n", text, runningMarker)
 	}
 }
@@ -124,7 +125,7 @@ func hasOutdatedObjections(u *candorv1alpha1.ImageUpdate, r *Record, own string)
 
 // lacksRunning ignores a change to the sentence, and its end, so that the good news costs at most one edit.
 func lacksRunning(u *candorv1alpha1.ImageUpdate, r *Record, own string) bool {
-	return rollout.DescribeRunning(imageupdate.FindVersion(u, r.Tag)) != "" && !strings.Contains(own, runningMarker)
+	return staging.DescribeRunning(imageupdate.FindVersion(u, r.Tag)) != "" && !strings.Contains(own, runningMarker)
 }
 
 // ObjectionComment returns the comment that a pull request needs because Candor must not edit its description, and the value for the

@@ -18,7 +18,8 @@ func writeRelease(b *strings.Builder, u *candorv1alpha1.ImageUpdate) {
 	fmt.Fprintf(b, "- Update type: %s\n", strings.ToLower(string(imageupdate.TypeOf(u, offer))))
 
 	source := imageupdate.ParseSource(offer.Source)
-	mayBeOfBase := offer.Chart == nil && !imageupdate.IsSourceOf(u.Spec.Image.Repository, offer.Tag, offer.Source)
+	// An image inherits the labels of its base, and ko and Buildah also copy its annotations.
+	mayBeOfBase := offer.Chart == nil && !offer.StatesOwnVersion && !imageupdate.IsNamedLike(u.Spec.Image.Repository, source)
 	if source == "" || mayBeOfBase {
 		return
 	}

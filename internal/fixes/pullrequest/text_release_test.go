@@ -27,6 +27,10 @@ func TestADescriptionStatesTheSizeAndTheSourceOfAnUpdate(t *testing.T) {
 	g.Expect(Body(d)).To(ContainSubstring("later release `3.0.0`"))
 
 	offer.Tag = "1.4.0"
+	offer.StatesOwnVersion = true
+	g.Expect(Body(d)).To(ContainSubstring("<https://github.com/chainguard-images/images>"))
+
+	offer.StatesOwnVersion = false
 	offer.Source = "https://github.com/shop/web"
 	d.Edit.Siblings = []manifest.Image{{Repository: "shop/worker", Tag: "1.0.0"}}
 	g.Expect(Body(d)).To(And(

@@ -44,7 +44,7 @@ func Record(u *candorv1alpha1.ImageUpdate, o *Observation) {
 	}
 
 	u.Status.Rollouts = slices.DeleteFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool {
-		return r.Container == o.Container && o.IsGone && r.State == candorv1alpha1.RolloutFailed && o.Time.Sub(r.OutageTime.Time) >= graceTime
+		return r.Container == o.Container && !r.DeletionTime.IsZero() && o.Time.Sub(r.DeletionTime.Time) >= graceTime
 	})
 }
 
@@ -156,8 +156,14 @@ func advance(r *candorv1alpha1.Rollout, e evidence) {
 		r.StuckPod = e.findStuckPod()
 	}
 
+	if r.State == candorv1alpha1.RolloutFailed && e.IsGone {
+		setOnce(&r.DeletionTime, e.Time)
+	} else {
+		r.DeletionTime = metav1.Time{}
+	}
+
 	switch {
-	case r.State == candorv1alpha1.RolloutFailed && e.IsGone, r.State != candorv1alpha1.RolloutFailed && e.isPresent() && e.isOutage(r):
+	case r.State != candorv1alpha1.RolloutFailed && e.isPresent() && e.isOutage(r):
 		setOnce(&r.OutageTime, e.Time)
 	case r.State == candorv1alpha1.RolloutFailed, !e.isPresent(), e.isIdle(), e.own.has(works), e.others.has(works):
 		r.OutageTime = metav1.Time{}

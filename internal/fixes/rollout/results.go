@@ -123,15 +123,15 @@ func HasID(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, id string
 	})
 }
 
-// ListOutcomes returns what Git has shown about u's candidate in other environments.
-func ListOutcomes(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) []candorv1alpha1.RolloutResult {
-	var outcomes []candorv1alpha1.RolloutResult
-	for _, outcome := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Outcomes {
-		if outcome.OtherNamespace && HasID(u, c, outcome.Release) {
-			outcomes = append(outcomes, outcome)
-		}
-	}
-	return outcomes
+// ListOutcomes returns what Git has shown about u's candidate in other clusters.
+func ListOutcomes(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) []candorv1alpha1.ClusterOutcome {
+	outcomes := slices.Clone(ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).OtherOutcomes)
+	return slices.DeleteFunc(outcomes, func(o candorv1alpha1.ClusterOutcome) bool { return !HasID(u, c, o.Release) })
+}
+
+// IsResult reports whether another cluster's outcome matters even to an update that does not wait for that cluster.
+func IsResult(o candorv1alpha1.ClusterOutcome) bool {
+	return slices.Contains(byGravity, candorv1alpha1.RolloutState(o.State))
 }
 
 // ListDigests returns the digests of the images that u's candidate would deploy.
@@ -193,10 +193,11 @@ func findGravest(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, wit
 			}
 		}
 	}
-	for _, outcome := range ListOutcomes(u, c) {
-		if outcome.Cluster != "" && slices.Contains(byGravity, outcome.State) {
-			outcome.Release = ""
-			found = append(found, outcome)
+	for _, o := range ListOutcomes(u, c) {
+		if IsResult(o) {
+			found = append(found, candorv1alpha1.RolloutResult{
+				State: candorv1alpha1.RolloutState(o.State), OtherNamespace: true, Cluster: o.Cluster, URL: o.URL, Time: o.Time,
+			})
 		}
 	}
 

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -45,7 +44,7 @@ func IsAlarm(r *candorv1alpha1.Rollout) bool {
 
 // awaitsRevert reports whether a deployer has undone a failed rollout. Only a user can revert the merge.
 func awaitsRevert(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
-	if r.State != candorv1alpha1.RolloutFailed || r.EndTime.IsZero() || !r.OutageTime.IsZero() {
+	if r.State != candorv1alpha1.RolloutFailed || r.EndTime.IsZero() || !r.DeletionTime.IsZero() {
 		return false
 	}
 	merged, isMerged := findMerged(u)
@@ -129,27 +128,6 @@ func FindLaterRelease(u *candorv1alpha1.ImageUpdate, failed *candorv1alpha1.Cand
 		}
 	}
 	return nearest
-}
-
-// DescribeRunning returns why staging lets c continue, and where c has run. The result can be empty, and c can be nil.
-func DescribeRunning(c *candorv1alpha1.Candidate) string {
-	var text string
-	switch imageupdate.StagingStateOf(c) {
-	case candorv1alpha1.StagingProven:
-		return imageupdate.DescribeStaging(c, false)
-	case candorv1alpha1.StagingAbsent, candorv1alpha1.StagingShared, candorv1alpha1.StagingUrgent:
-		text = imageupdate.DescribeStaging(c, false)
-	}
-
-	switch {
-	case c != nil && c.RolloutResult != nil && c.RolloutResult.State == candorv1alpha1.RolloutRunning:
-		return strings.TrimSpace(fmt.Sprintf("%s In %s, all Pods were ready with this version at %s.",
-			text, imageupdate.NamePlace(c.RolloutResult), c.RolloutResult.Time.UTC().Format(imageupdate.MinuteLayout)))
-	case imageupdate.StagingStateOf(c) == candorv1alpha1.StagingUrgent && !imageupdate.HasBadRollout(c):
-		return text + " Candor has not seen this version run there."
-	default:
-		return text
-	}
 }
 
 var causeClauses = map[candorv1alpha1.FailureCause]string{

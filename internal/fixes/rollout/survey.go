@@ -109,7 +109,7 @@ func (s *Survey) FindNewestTag(running candorv1alpha1.Artifact) string {
 }
 
 // Find returns the state Running with the latest start, Down or Pending for the Pods that have u's candidate, or nil if there are none.
-func (s *Survey) Find(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) *candorv1alpha1.RolloutResult {
+func (s *Survey) Find(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) *candorv1alpha1.StagingResult {
 	if c.Chart != nil && !s.charts.Has(strings.ReplaceAll(c.Chart.Name+"-"+c.Chart.Version, "+", "_")) {
 		return nil
 	}
@@ -126,10 +126,10 @@ func (s *Survey) Find(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 	case len(own) == 0:
 		return nil
 	case own.all(isDown):
-		return &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingDown}
+		return &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingDown}
 	case own.all(works):
-		return &candorv1alpha1.RolloutResult{State: candorv1alpha1.RolloutRunning, Time: stamp(own.latestStart(s.Time))}
+		return &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingRunning, Trial: candorv1alpha1.Trial{StartTime: stamp(own.latestStart(s.Time))}}
 	default:
-		return &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending}
+		return &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending}
 	}
 }

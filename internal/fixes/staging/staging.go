@@ -90,7 +90,7 @@ func (f Facts) FindVersion(u *candorv1alpha1.ImageUpdate) string {
 // Apply sets the stagingResult of u's candidates and its offer, and returns the time when the first wait ends, or zero.
 func (f Facts) Apply(u *candorv1alpha1.ImageUpdate) time.Time {
 	candidates := listCandidates(u)
-	results := make([]candorv1alpha1.RolloutResult, len(candidates))
+	results := make([]candorv1alpha1.StagingResult, len(candidates))
 	var isTryingOne bool
 	for i, c := range candidates {
 		results[i] = f.judge(u, c)
@@ -101,15 +101,11 @@ func (f Facts) Apply(u *candorv1alpha1.ImageUpdate) time.Time {
 	for i, c := range candidates {
 		result := results[i]
 		if result.State == candorv1alpha1.StagingUnknown {
-			result = f.countDown(result, ptr.Deref(c.StagingResult, candorv1alpha1.RolloutResult{}), isTryingOne)
+			result = f.countDown(result, ptr.Deref(c.StagingResult, candorv1alpha1.StagingResult{}), isTryingOne)
 		}
-		isTimed := result.State == candorv1alpha1.StagingOnTrial || result.State == candorv1alpha1.StagingUnknown
-		if isTimed && !result.Time.IsZero() && (next.IsZero() || result.Time.Time.Before(next)) {
-			next = result.Time.Time
+		if end := cmp.Or(result.Time, result.ReviewTime).Time; end.After(f.Now) && (next.IsZero() || end.Before(next)) {
+			next = end
 		}
-
-		result.OtherNamespace = false
-		result.Release = ""
 		c.StagingResult = &result
 	}
 	return next
@@ -119,7 +115,7 @@ func (f Facts) Apply(u *candorv1alpha1.ImageUpdate) time.Time {
 func Mark(u *candorv1alpha1.ImageUpdate, isAwaited func(*candorv1alpha1.Candidate) bool) {
 	for _, c := range listCandidates(u) {
 		if c.StagingResult = nil; imageupdate.IsSame(c, u.Status.Offer()) && isAwaited(c) {
-			c.StagingResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingAwaited}
+			c.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingAwaited}
 		}
 	}
 }
@@ -145,33 +141,33 @@ func listCandidates(u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.Candidate {
 }
 
 // byPrecedence lists the states that staging can show. The first one that any witness shows decides.
-var byPrecedence = []candorv1alpha1.RolloutState{
-	candorv1alpha1.RolloutFailed, candorv1alpha1.RolloutTakenBack, candorv1alpha1.StagingShared, candorv1alpha1.StagingDown,
-	candorv1alpha1.StagingProven, candorv1alpha1.RolloutRunning, candorv1alpha1.StagingOnTrial, candorv1alpha1.StagingMayBeShared, candorv1alpha1.StagingPending, candorv1alpha1.StagingDeclined, candorv1alpha1.StagingUnknown,
+var byPrecedence = []candorv1alpha1.StagingState{
+	candorv1alpha1.StagingFailed, candorv1alpha1.StagingTakenBack, candorv1alpha1.StagingShared, candorv1alpha1.StagingDown,
+	candorv1alpha1.StagingProven, candorv1alpha1.StagingRunning, candorv1alpha1.StagingOnTrial, candorv1alpha1.StagingMayBeShared, candorv1alpha1.StagingPending, candorv1alpha1.StagingDeclined, candorv1alpha1.StagingUnknown,
 }
 
 // CompareResults puts first the result that decides. Of two in the same state, that is the earlier one, and then one with a link.
-func CompareResults(a, b candorv1alpha1.RolloutResult) int {
+func CompareResults(a, b candorv1alpha1.StagingResult) int {
 	return cmp.Or(
 		cmp.Compare(slices.Index(byPrecedence, a.State), slices.Index(byPrecedence, b.State)),
-		a.Time.Compare(b.Time.Time), cmp.Compare(b.URL, a.URL), cmp.Compare(a.Cluster, b.Cluster),
+		a.Trial.StartTime.Compare(b.Trial.StartTime.Time), a.ReviewTime.Compare(b.ReviewTime.Time), cmp.Compare(b.URL, a.URL), cmp.Compare(a.Cluster, b.Cluster),
 	)
 }
 
 // promising lists the states of a version that staging has run, or is about to.
-var promising = []candorv1alpha1.RolloutState{
+var promising = []candorv1alpha1.StagingState{
 	candorv1alpha1.StagingShared, candorv1alpha1.StagingDown, candorv1alpha1.StagingProven, candorv1alpha1.StagingOnTrial, candorv1alpha1.StagingMayBeShared, candorv1alpha1.StagingPending,
 }
 
 // judge returns the state Unknown with a time only if staging has left the version too early.
-func (f Facts) judge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.RolloutResult {
-	previous := ptr.Deref(c.StagingResult, candorv1alpha1.RolloutResult{})
+func (f Facts) judge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.StagingResult {
+	previous := ptr.Deref(c.StagingResult, candorv1alpha1.StagingResult{})
 	best := f.findBest(u, c)
 	if best.State == candorv1alpha1.StagingUnknown && f.Survey != nil {
 		best = cmp.Or(f.readSurvey(u, c, previous), best)
 	}
 
-	isBad := best.State == candorv1alpha1.RolloutFailed || best.State == candorv1alpha1.RolloutTakenBack
+	isBad := best.State == candorv1alpha1.StagingFailed || best.State == candorv1alpha1.StagingTakenBack
 	isAbsent := len(f.After.Clusters) == 0 && len(f.Witnesses) == 0 && f.Survey != nil && !f.Survey.HasImage(u)
 	switch {
 	case isBad, best.State == candorv1alpha1.StagingProven, best.State == candorv1alpha1.StagingShared:
@@ -179,53 +175,54 @@ func (f Facts) judge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 	case previous.State == candorv1alpha1.StagingProven && best.State != candorv1alpha1.StagingDown:
 		return previous // it stays true after staging has moved on
 	case previous.State == candorv1alpha1.StagingUrgent, imageupdate.RemovesNewExploit(c, f.Now): // its pull request can outlast the exploit's week
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUrgent}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUrgent}
 	case isAbsent:
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingAbsent}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingAbsent}
 	default:
 		return best
 	}
 }
 
 // findBest returns what the ImageUpdates and the pull requests of staging show.
-func (f Facts) findBest(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.RolloutResult {
-	byNamespace := map[string][]candorv1alpha1.RolloutResult{}
+func (f Facts) findBest(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.StagingResult {
+	byNamespace := map[string][]candorv1alpha1.StagingResult{}
 	for _, witness := range f.Witnesses {
 		byNamespace[witness.Namespace] = append(byNamespace[witness.Namespace], f.listShown(u, c, witness)...)
 	}
-	var results []candorv1alpha1.RolloutResult
+	var results []candorv1alpha1.StagingResult
 	for _, shown := range byNamespace {
 		results = append(results, awaitUnfinished(shown)...)
 	}
 
-	outcomes := rollout.ListOutcomes(u, c)
-	for _, outcome := range outcomes {
+	for _, outcome := range rollout.ListOutcomes(u, c) {
 		if ListsCluster(f.After, outcome.Cluster) && slices.Contains(byPrecedence, outcome.State) {
-			results = append(results, f.applyHours(outcome, time.Time{}))
+			results = append(results, f.applyHours(resultOf(outcome), time.Time{}))
 		}
 	}
 
 	for i, result := range results {
-		// The pullrequest controller has compared the edits, if an outcome without a cluster has the address.
-		checked := slices.IndexFunc(outcomes, func(o candorv1alpha1.RolloutResult) bool { return o.Cluster == "" && o.URL == result.URL })
-		if isOpen := result.State == candorv1alpha1.StagingMayBeShared || result.State == candorv1alpha1.StagingPending; isOpen && checked >= 0 {
-			results[i].State = outcomes[checked].State
+		isOpen := result.State == candorv1alpha1.StagingMayBeShared || result.State == candorv1alpha1.StagingPending
+		if comparison := FindComparison(u.Status.PullRequest, c, result.URL); isOpen && comparison != nil {
+			results[i].State = candorv1alpha1.StagingPending
+			if comparison.Shared {
+				results[i].State = candorv1alpha1.StagingShared
+			}
 		}
 	}
 
 	if len(results) == 0 {
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUnknown}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnknown}
 	}
 	return slices.MinFunc(results, CompareResults)
 }
 
 // applyHours turns the state Running into Proven or OnTrial. end is the time when staging left the version, or zero.
-func (f Facts) applyHours(result candorv1alpha1.RolloutResult, end time.Time) candorv1alpha1.RolloutResult {
-	proof := result.Time.Add(f.duration())
+func (f Facts) applyHours(result candorv1alpha1.StagingResult, end time.Time) candorv1alpha1.StagingResult {
+	proof := result.Trial.StartTime.Add(f.duration())
 	switch {
-	case result.State != candorv1alpha1.RolloutRunning:
+	case result.State != candorv1alpha1.StagingRunning:
 	case !end.IsZero() && end.Before(proof):
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUnknown, Time: metav1.NewTime(end.Add(maxUnknown))}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnknown, ReviewTime: metav1.NewTime(end.Add(maxUnknown))}
 	case f.Now.Before(proof):
 		result.State = candorv1alpha1.StagingOnTrial
 		result.Time = metav1.NewTime(proof)
@@ -241,30 +238,30 @@ func (f Facts) duration() time.Duration {
 
 // readSurvey counts from the first time that Candor saw the Pods ready, so that a restart does not begin the trial again. The result
 // is zero if no Pod has the version.
-func (f Facts) readSurvey(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, previous candorv1alpha1.RolloutResult) candorv1alpha1.RolloutResult {
-	found := ptr.Deref(f.Survey.Find(u, c), candorv1alpha1.RolloutResult{})
-	isAlive := found.State == candorv1alpha1.RolloutRunning || found.State == candorv1alpha1.StagingPending
-	if isAlive && previous.State == candorv1alpha1.StagingOnTrial {
-		found = candorv1alpha1.RolloutResult{State: candorv1alpha1.RolloutRunning, Time: metav1.NewTime(previous.Time.Add(-f.duration()))}
+func (f Facts) readSurvey(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, previous candorv1alpha1.StagingResult) candorv1alpha1.StagingResult {
+	found := ptr.Deref(f.Survey.Find(u, c), candorv1alpha1.StagingResult{})
+	isAlive := found.State == candorv1alpha1.StagingRunning || found.State == candorv1alpha1.StagingPending
+	if isAlive && previous.State == candorv1alpha1.StagingOnTrial && !previous.Trial.StartTime.IsZero() {
+		found = candorv1alpha1.StagingResult{State: candorv1alpha1.StagingRunning, Trial: previous.Trial}
 	}
 	return f.applyHours(found, time.Time{})
 }
 
 // countDown completes a result in the state Unknown. The time does not pass while staging tries another version, or a newer release would
 // overtake that one. It does for a version that staging has left too early, or frequent releases would never end the wait.
-func (f Facts) countDown(result, previous candorv1alpha1.RolloutResult, isTryingOne bool) candorv1alpha1.RolloutResult {
-	isCounting := !previous.Time.IsZero() && (previous.State == candorv1alpha1.StagingUnknown || previous.State == candorv1alpha1.StagingUnproven)
+func (f Facts) countDown(result, previous candorv1alpha1.StagingResult, isTryingOne bool) candorv1alpha1.StagingResult {
+	isCounting := !previous.ReviewTime.IsZero() && (previous.State == candorv1alpha1.StagingUnknown || previous.State == candorv1alpha1.StagingUnproven)
 	switch {
-	case !result.Time.IsZero():
+	case !result.ReviewTime.IsZero():
 	case isTryingOne:
 		return result
 	case isCounting:
-		result.Time = previous.Time
+		result.ReviewTime = previous.ReviewTime
 	default:
-		result.Time = metav1.NewTime(f.Now.Add(maxUnknown)).Rfc3339Copy()
+		result.ReviewTime = metav1.NewTime(f.Now.Add(maxUnknown)).Rfc3339Copy()
 	}
 
-	if !f.Now.Before(result.Time.Time) {
+	if !f.Now.Before(result.ReviewTime.Time) {
 		result.State = candorv1alpha1.StagingUnproven
 	}
 	return result

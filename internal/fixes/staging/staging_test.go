@@ -93,7 +93,7 @@ func surveyOf(images ...string) *rollout.Survey {
 	return survey
 }
 
-func stateOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.RolloutState {
+func stateOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.StagingState {
 	return imageupdate.StagingStateOf(imageupdate.FindVersion(u, "1.0.1"))
 }
 
@@ -109,7 +109,7 @@ func TestWhatAnUpdateInStagingMeansForTheOthers(t *testing.T) {
 
 	for name, test := range map[string]struct {
 		staging  []change
-		want     candorv1alpha1.RolloutState
+		want     candorv1alpha1.StagingState
 		hasOffer bool
 	}{
 		"a run of a day":                     {[]change{merged, shows(candorv1alpha1.RolloutRunning, day)}, candorv1alpha1.StagingProven, true},
@@ -123,8 +123,8 @@ func TestWhatAnUpdateInStagingMeansForTheOthers(t *testing.T) {
 		"an open pull request":               {[]change{open}, candorv1alpha1.StagingPending, false},
 		"an edit of a base":                  {[]change{open, editsBase}, candorv1alpha1.StagingMayBeShared, false},
 		"a full node":                        {[]change{merged, shows(candorv1alpha1.RolloutBlocked, day)}, candorv1alpha1.StagingPending, false},
-		"a crash":                            {[]change{merged, shows(candorv1alpha1.RolloutFailed, day)}, candorv1alpha1.RolloutFailed, false},
-		"a revert":                           {[]change{has(candorv1alpha1.PullRequestReverted)}, candorv1alpha1.RolloutTakenBack, false},
+		"a crash":                            {[]change{merged, shows(candorv1alpha1.RolloutFailed, day)}, candorv1alpha1.StagingFailed, false},
+		"a revert":                           {[]change{has(candorv1alpha1.PullRequestReverted)}, candorv1alpha1.StagingTakenBack, false},
 		"a closed pull request":              {[]change{has(candorv1alpha1.PullRequestDeclined)}, candorv1alpha1.StagingDeclined, false},
 		"a value without an edit":            {[]change{offers, isBlocked}, candorv1alpha1.StagingUnknown, false},
 	} {
@@ -133,13 +133,13 @@ func TestWhatAnUpdateInStagingMeansForTheOthers(t *testing.T) {
 			Facts{After: bySelector, Now: now, Witnesses: []*candorv1alpha1.ImageUpdate{newUpdate("staging", test.staging...)}}.Apply(u)
 			g.Expect(stateOf(u)).To(Equal(test.want))
 			g.Expect(imageupdate.Choose(&u.Status) != nil).To(Equal(test.hasOffer))
-			g.Expect(imageupdate.DescribeStaging(&u.Status.Candidates[0], true)).NotTo(BeEmpty())
+			g.Expect(Describe(&u.Status.Candidates[0], true)).NotTo(BeEmpty())
 		})
 	}
 }
 
 func TestWhatThePodsInStagingMeanForTheOthers(t *testing.T) {
-	for image, want := range map[string]candorv1alpha1.RolloutState{
+	for image, want := range map[string]candorv1alpha1.StagingState{
 		"mirror.example/hub/shop/web:1.0.1": candorv1alpha1.StagingOnTrial,
 		"promoted/web@sha256:1.0.1":         candorv1alpha1.StagingOnTrial,
 		"other-team/web:1.0.1":              candorv1alpha1.StagingAbsent,
@@ -167,7 +167,7 @@ func TestARestartInStagingDoesNotBeginTheTrialAgain(t *testing.T) {
 
 func TestAWaitForNothingEndsInAReview(t *testing.T) {
 	g, u := NewWithT(t), newUpdate("production")
-	for days, want := range []candorv1alpha1.RolloutState{0: candorv1alpha1.StagingUnknown, 6: candorv1alpha1.StagingUnknown, 7: candorv1alpha1.StagingUnproven, 8: candorv1alpha1.StagingUnproven} {
+	for days, want := range []candorv1alpha1.StagingState{0: candorv1alpha1.StagingUnknown, 6: candorv1alpha1.StagingUnknown, 7: candorv1alpha1.StagingUnproven, 8: candorv1alpha1.StagingUnproven} {
 		if want != "" {
 			Facts{After: &candorv1alpha1.Staging{Clusters: []string{"staging"}}, Now: now.Add(time.Duration(days) * day)}.Apply(u)
 			g.Expect(stateOf(u)).To(Equal(want), "after %d days", days)
@@ -217,10 +217,10 @@ func TestNewReleasesNeitherOvertakeNorDelayTheOneInStaging(t *testing.T) {
 }
 
 func TestOnlyAListedClusterEndsAWait(t *testing.T) {
-	for cluster, want := range map[string]candorv1alpha1.RolloutState{"eu-staging": candorv1alpha1.StagingProven, "lab": candorv1alpha1.StagingUnknown} {
+	for cluster, want := range map[string]candorv1alpha1.StagingState{"eu-staging": candorv1alpha1.StagingProven, "lab": candorv1alpha1.StagingUnknown} {
 		u := newUpdate("production")
-		u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{Outcomes: []candorv1alpha1.RolloutResult{{
-			State: candorv1alpha1.RolloutRunning, OtherNamespace: true, Cluster: cluster, Release: rollout.IDOf(&u.Status.Candidates[0]), Time: metav1.NewTime(now),
+		u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{OtherOutcomes: []candorv1alpha1.ClusterOutcome{{
+			State: candorv1alpha1.StagingRunning, Cluster: cluster, Release: rollout.IDOf(&u.Status.Candidates[0]), Time: metav1.NewTime(now),
 		}}}
 		Facts{After: &candorv1alpha1.Staging{Clusters: []string{"eu staging"}, Hours: new(int32(0))}, Now: now}.Apply(u)
 		NewWithT(t).Expect(stateOf(u)).To(Equal(want))
@@ -231,7 +231,7 @@ func TestEachChangeOfAnOutcomeIsDueOnce(t *testing.T) {
 	g, u := NewWithT(t), newUpdate("staging", has(candorv1alpha1.PullRequestMerged))
 	pr := u.Status.PullRequest
 	pr.Outcomes = NoteMerge(nil, "staging", pr.URL, rollout.FindMergedID(u))
-	write := func() (states []candorv1alpha1.RolloutState) {
+	write := func() (states []candorv1alpha1.StagingState) {
 		for _, outcome := range DueOutcomes(u, nil) {
 			pr.Outcomes, states = WithWritten(pr.Outcomes, outcome), append(states, outcome.State)
 		}
@@ -244,7 +244,7 @@ func TestEachChangeOfAnOutcomeIsDueOnce(t *testing.T) {
 
 	for _, state := range []candorv1alpha1.RolloutState{candorv1alpha1.RolloutFailed, candorv1alpha1.RolloutRunning, candorv1alpha1.RolloutFailed} {
 		shows(state, 0)(u)
-		g.Expect(write()).To(ConsistOf(state))
+		g.Expect(write()).To(ConsistOf(BeEquivalentTo(state)))
 		g.Expect(write()).To(BeEmpty())
 	}
 
@@ -260,7 +260,7 @@ func TestAllNamespacesOfASharedPullRequestWriteTheGravestOutcome(t *testing.T) {
 		updates = append(updates, *u)
 	}
 	for i := range updates {
-		NewWithT(t).Expect(DueOutcomes(&updates[i], updates)).To(ConsistOf(HaveField("State", candorv1alpha1.RolloutFailed)))
+		NewWithT(t).Expect(DueOutcomes(&updates[i], updates)).To(ConsistOf(HaveField("State", candorv1alpha1.StagingFailed)))
 	}
 }
 
@@ -277,7 +277,7 @@ func TestAnotherToolsPullRequestIsSharedOnlyIfItSetsOneValue(t *testing.T) {
 			u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{Others: []candorv1alpha1.OtherPullRequest{{URL: stagingPR, Version: "1.0.1", PlaceHash: place}}}
 		}
 	}
-	for place, want := range map[string]candorv1alpha1.RolloutState{"base": candorv1alpha1.StagingShared, "overlay": candorv1alpha1.StagingPending} {
+	for place, want := range map[string]candorv1alpha1.StagingState{"base": candorv1alpha1.StagingShared, "overlay": candorv1alpha1.StagingPending} {
 		u := newUpdate("production", setsAt(place))
 		Facts{After: bySelector, Now: now, Witnesses: []*candorv1alpha1.ImageUpdate{newUpdate("staging", setsAt("base"))}}.Apply(u)
 		NewWithT(t).Expect(stateOf(u)).To(Equal(want))

@@ -20,7 +20,7 @@ import (
 )
 
 // listShown returns what an ImageUpdate in staging shows about u's candidate.
-func (f Facts) listShown(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, witness *candorv1alpha1.ImageUpdate) []candorv1alpha1.RolloutResult {
+func (f Facts) listShown(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, witness *candorv1alpha1.ImageUpdate) []candorv1alpha1.StagingResult {
 	concerns := func(digest, chartVersion string) bool {
 		return rollout.Result{Digest: digest, ChartVersion: chartVersion}.Concerns(u, c)
 	}
@@ -39,16 +39,16 @@ func (f Facts) listShown(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candid
 
 // listRollouts returns the states of a witness's rollouts that concern a release. convert gets each with the time when it ended, or zero.
 func listRollouts(
-	witness *candorv1alpha1.ImageUpdate, concerns func(digest, chartVersion string) bool, convert func(candorv1alpha1.RolloutResult, time.Time) candorv1alpha1.RolloutResult,
-) []candorv1alpha1.RolloutResult {
-	var results []candorv1alpha1.RolloutResult
+	witness *candorv1alpha1.ImageUpdate, concerns func(digest, chartVersion string) bool, convert func(candorv1alpha1.StagingResult, time.Time) candorv1alpha1.StagingResult,
+) []candorv1alpha1.StagingResult {
+	var results []candorv1alpha1.StagingResult
 	for _, r := range rollout.ListResults(witness) {
 		switch {
 		case !concerns(r.Digest, r.ChartVersion):
 		case r.IsDown:
-			results = append(results, candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingDown})
+			results = append(results, candorv1alpha1.StagingResult{State: candorv1alpha1.StagingDown})
 		default:
-			results = append(results, convert(candorv1alpha1.RolloutResult{State: r.State, Time: r.Time}, r.EndTime.Time))
+			results = append(results, convert(candorv1alpha1.StagingResult{State: candorv1alpha1.StagingState(r.State), Trial: candorv1alpha1.Trial{StartTime: r.Time}}, r.EndTime.Time))
 		}
 	}
 
@@ -56,39 +56,39 @@ func listRollouts(
 		switch r := &witness.Status.Rollouts[i]; {
 		case !r.EndTime.IsZero() || !concerns(r.Digest, r.ChartVersion):
 		case r.State == candorv1alpha1.RolloutBlocked && !r.OutageTime.IsZero():
-			results = append(results, candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingDown})
+			results = append(results, candorv1alpha1.StagingResult{State: candorv1alpha1.StagingDown})
 		case r.State == candorv1alpha1.RolloutBlocked, r.State == candorv1alpha1.RolloutStarting && !r.ContainerStartTime.IsZero() && r.Container.Kind != "CronJob":
-			results = append(results, candorv1alpha1.RolloutResult{State: unfinished})
+			results = append(results, candorv1alpha1.StagingResult{State: unfinished})
 		case r.State == candorv1alpha1.RolloutStarting: // it can be scaled to zero, or await its next run
-			results = append(results, candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending})
+			results = append(results, candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending})
 		}
 	}
 	return results
 }
 
 // unfinished is the state of a rollout that is under way. Only awaitUnfinished sees it.
-const unfinished = candorv1alpha1.RolloutStarting
+const unfinished candorv1alpha1.StagingState = "Starting"
 
 // awaitUnfinished lets no workload vouch for a release while another one in its namespace has yet to work with it.
-func awaitUnfinished(results []candorv1alpha1.RolloutResult) []candorv1alpha1.RolloutResult {
-	if !slices.ContainsFunc(results, func(r candorv1alpha1.RolloutResult) bool { return r.State == unfinished }) {
+func awaitUnfinished(results []candorv1alpha1.StagingResult) []candorv1alpha1.StagingResult {
+	if !slices.ContainsFunc(results, func(r candorv1alpha1.StagingResult) bool { return r.State == unfinished }) {
 		return results
 	}
 
 	results = slices.Clone(results)
 	for i, r := range results {
-		if slices.Contains([]candorv1alpha1.RolloutState{unfinished, candorv1alpha1.RolloutRunning, candorv1alpha1.StagingOnTrial, candorv1alpha1.StagingProven}, r.State) {
-			results[i] = candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending, URL: r.URL}
+		if slices.Contains([]candorv1alpha1.StagingState{unfinished, candorv1alpha1.StagingRunning, candorv1alpha1.StagingOnTrial, candorv1alpha1.StagingProven}, r.State) {
+			results[i] = candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending, URL: r.URL}
 		}
 	}
 	return results
 }
 
 // findUpdate returns the state of a witness's own update to u's candidate, which is empty if it has none that can end in a rollout.
-func findUpdate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, witness *candorv1alpha1.ImageUpdate) candorv1alpha1.RolloutResult {
+func findUpdate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, witness *candorv1alpha1.ImageUpdate) candorv1alpha1.StagingResult {
 	theirs := imageupdate.FindVersion(witness, c.Version())
 	if theirs == nil || len(witness.Spec.Containers) == 0 || !isSameRelease(u, c, witness, theirs) {
-		return candorv1alpha1.RolloutResult{}
+		return candorv1alpha1.StagingResult{}
 	}
 
 	pr := ptr.Deref(witness.Status.PullRequest, candorv1alpha1.PullRequestStatus{})
@@ -98,19 +98,19 @@ func findUpdate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, witn
 
 	switch {
 	case pr.Declines(theirs):
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingDeclined, URL: imageupdate.DeclineFor(&pr, theirs).URL}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingDeclined, URL: imageupdate.DeclineFor(&pr, theirs).URL}
 	case other >= 0 && setsSamePlace(u, &pr.Others[other]):
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingShared, URL: pr.Others[other].URL}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingShared, URL: pr.Others[other].URL}
 	case pr.IsOpen() && pr.Tag == c.Version() && !pr.External && mayShare(u, witness):
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingMayBeShared}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingMayBeShared}
 	case imageupdate.PinnedTag(&witness.Status) == c.Version():
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending}
 	case other >= 0:
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending, URL: pr.Others[other].URL}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending, URL: pr.Others[other].URL}
 	case isNext && !isBlocked:
-		return candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingPending}
+		return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingPending}
 	default:
-		return candorv1alpha1.RolloutResult{}
+		return candorv1alpha1.StagingResult{}
 	}
 }
 

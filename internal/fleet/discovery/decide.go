@@ -45,6 +45,8 @@ type Remote struct {
 // Resource is a Pipeline or Collector in the target namespace.
 type Resource struct {
 	Name string
+	// OtherNamespace is set only for a Collector outside the target namespace.
+	OtherNamespace string
 	// Discovery identifies the discovery that created the resource, if any.
 	Discovery types.NamespacedName
 	// ID is the remote's ID, or empty if unknown.
@@ -111,8 +113,10 @@ type Change struct {
 type Conflict struct {
 	ID string
 	// Name is the name of the existing resource, or empty if the remote has no name.
-	Name   string
-	Reason fleetmanagementv1alpha1.ConflictReason
+	Name string
+	// OtherNamespace is that of the existing Resource.
+	OtherNamespace string
+	Reason         fleetmanagementv1alpha1.ConflictReason
 }
 
 // Suspension describes a removal that is suspended until a user approves it.
@@ -341,7 +345,7 @@ func (in Input) newConflict(remote Remote, existing *Resource) Conflict {
 	if existing.Discovery == (types.NamespacedName{}) {
 		reason = fleetmanagementv1alpha1.ConflictNotOwned
 	}
-	return Conflict{ID: remote.ID, Name: existing.Name, Reason: reason}
+	return Conflict{ID: remote.ID, Name: existing.Name, OtherNamespace: existing.OtherNamespace, Reason: reason}
 }
 
 func (p *Plan) addChange(action Action, name, id string) {

@@ -127,15 +127,15 @@ func TestDecide(t *testing.T) {
 		},
 		"reports a resource with the same name that no discovery created": {
 			Input{Remotes: newRemotes("a"), Resources: []Resource{{Name: "a", ID: "z"}}},
-			Plan{Conflicts: []Conflict{{"a", "a", fleetmanagementv1alpha1.ConflictNotOwned}}, Observed: 1},
+			Plan{Conflicts: []Conflict{{ID: "a", Name: "a", Reason: fleetmanagementv1alpha1.ConflictNotOwned}}, Observed: 1},
 		},
 		"reports another discovery's resource with the same name": {
 			Input{Remotes: newRemotes("a"), Resources: []Resource{{Name: "a", Discovery: other, ID: "a"}}},
-			Plan{Conflicts: []Conflict{{"a", "a", fleetmanagementv1alpha1.ConflictOwnedByOther}}, Observed: 1},
+			Plan{Conflicts: []Conflict{{ID: "a", Name: "a", Reason: fleetmanagementv1alpha1.ConflictOwnedByOther}}, Observed: 1},
 		},
 		"reports a resource with the same ID": {
 			Input{Remotes: newRemotes("a"), Resources: []Resource{{Name: "mine", ID: "a"}}},
-			Plan{Conflicts: []Conflict{{"a", "mine", fleetmanagementv1alpha1.ConflictNotOwned}}, Observed: 1},
+			Plan{Conflicts: []Conflict{{ID: "a", Name: "mine", Reason: fleetmanagementv1alpha1.ConflictNotOwned}}, Observed: 1},
 		},
 		"does not change resources that it did not create": {
 			Input{Remotes: newRemotes("z"), IsGone: isOneOf("a", "b", "c"), DeleteRemoved: true, Resources: []Resource{
@@ -166,7 +166,7 @@ func TestDecide(t *testing.T) {
 		},
 		"reports a remote without a name": {
 			Input{Remotes: []Remote{{"1", " ", true}}},
-			Plan{Conflicts: []Conflict{{"1", "", fleetmanagementv1alpha1.ConflictName}}, Observed: 1},
+			Plan{Conflicts: []Conflict{{ID: "1", Name: "", Reason: fleetmanagementv1alpha1.ConflictName}}, Observed: 1},
 		},
 		"ignores remotes without an ID": {
 			Input{Remotes: []Remote{{" ", "x", true}, {"", "y", true}}}, Plan{},
@@ -220,7 +220,7 @@ func TestDecideRebindsRecreatedPipelines(t *testing.T) {
 			},
 			Plan{
 				Changes: []Change{{MarkStale, "x", "1"}}, Observed: 2, Managed: 1,
-				Conflicts: []Conflict{{"2", "mine", fleetmanagementv1alpha1.ConflictNotOwned}},
+				Conflicts: []Conflict{{ID: "2", Name: "mine", Reason: fleetmanagementv1alpha1.ConflictNotOwned}},
 			},
 		},
 		"unless the previous pipeline exists": {

@@ -9,7 +9,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // checkLimits warns about the limits on pull requests that allow no more than the default for routine updates.
@@ -22,12 +21,12 @@ func checkLimits(c *Cluster, check *Check) {
 	}
 
 	operating, s := c.operatingPolicy()
-	warnIf(isLowBudget(operating.Spec.PullRequestRateLimit, imageupdate.DefaultClusterBudget), s, "spec.pullRequestRateLimit")
+	warnIf(isLowBudget(operating.Spec.PullRequestRateLimit, candorv1alpha1.DefaultClusterPullRequests), s, "spec.pullRequestRateLimit")
 
 	for _, p := range c.ClusterPolicies.Items {
 		if fixes := p.Spec.Fixes; fixes != nil && fixes.Mode == candorv1alpha1.FixModePullRequest {
 			s := subjectOf(new(policy.FromCluster(&p)))
-			warnIf(isLowBudget(fixes.PullRequestBudget, imageupdate.DefaultNamespaceBudget), s, "spec.fixes.pullRequestBudget")
+			warnIf(isLowBudget(fixes.PullRequestBudget, candorv1alpha1.DefaultNamespacePullRequests), s, "spec.fixes.pullRequestBudget")
 			warnIf(isLowMaxOpen(fixes.MaxOpenPullRequests), s, "spec.fixes.maxOpenPullRequests")
 		}
 	}
@@ -35,7 +34,7 @@ func checkLimits(c *Cluster, check *Check) {
 	for _, p := range c.Policies.Items {
 		if fixes := p.Spec.Fixes; fixes != nil && fixes.Mode == candorv1alpha1.FixModePullRequest {
 			repo := p.Spec.GitOpsRepo
-			warnIf(isLowBudget(p.Spec.PullRequestBudget, imageupdate.DefaultNamespaceBudget), subjectOf(&p), "spec.pullRequestBudget")
+			warnIf(isLowBudget(p.Spec.PullRequestBudget, candorv1alpha1.DefaultNamespacePullRequests), subjectOf(&p), "spec.pullRequestBudget")
 			warnIf(repo != nil && isLowMaxOpen(repo.MaxOpenPullRequests), subjectOf(&p), "spec.gitOpsRepo.maxOpenPullRequests")
 		}
 	}
@@ -47,4 +46,6 @@ func isLowBudget(b *candorv1alpha1.PullRequestBudget, defaultPerDay int64) bool 
 	return b.HasLimit() && int64(b.MaxPullRequests)*day <= defaultPerDay*int64(cmp.Or(b.WindowSeconds, day))
 }
 
-func isLowMaxOpen(limit int32) bool { return limit > 0 && limit <= imageupdate.DefaultMaxOpen }
+func isLowMaxOpen(limit int32) bool {
+	return limit > 0 && limit <= candorv1alpha1.DefaultOpenPullRequests
+}

@@ -77,10 +77,10 @@ func (c *Cluster) listClusterNames() (heard sets.Set[string], own []string) {
 			continue
 		}
 		for _, outcome := range u.Status.PullRequest.Outcomes {
+			ownNames.Insert(outcome.Cluster)
+		}
+		for _, outcome := range u.Status.PullRequest.OtherOutcomes {
 			heard.Insert(outcome.Cluster)
-			if !outcome.OtherNamespace {
-				ownNames.Insert(outcome.Cluster)
-			}
 		}
 	}
 	return heard, sets.List(ownNames)

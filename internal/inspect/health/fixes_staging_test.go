@@ -45,8 +45,11 @@ func TestTheCheckNamesAStagingThatCannotWork(t *testing.T) {
 	wait := waitFor("platform")
 	addOutcome := func(isOwn bool) change {
 		return func(f fixture) {
-			outcome := candorv1alpha1.RolloutResult{Cluster: "eu-staging", OtherNamespace: !isOwn}
-			addItem(&f.Updates).Status.PullRequest = &candorv1alpha1.PullRequestStatus{Outcomes: []candorv1alpha1.RolloutResult{outcome}}
+			record := &candorv1alpha1.PullRequestStatus{OtherOutcomes: []candorv1alpha1.ClusterOutcome{{Cluster: "eu-staging"}}}
+			if isOwn {
+				record = &candorv1alpha1.PullRequestStatus{Outcomes: []candorv1alpha1.OwnOutcome{{Cluster: "eu-staging"}}}
+			}
+			addItem(&f.Updates).Status.PullRequest = record
 		}
 	}
 	nameCluster := func(f fixture) {

@@ -1108,27 +1108,24 @@ spec:
                             the ImageUpdate's own namespace.
                           type: boolean
                         release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                          description: release is never set. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: state is Failed, TakenBack or Running.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the time when the version reached the
+                            state. This field is unset if that is unknown.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         url:
                           description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                            has the result.
                           maxLength: 2048
                           type: string
                       required:
@@ -1147,54 +1144,75 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     source:
-                      description: 'source is the unverified address of the source
-                        code that the image or chart states. It ends with #TAG if
-                        that is the stated version.'
+                      description: source is the unverified address of the source
+                        code that the image or chart states.
                       maxLength: 256
                       type: string
                     stagingResult:
-                      description: |-
-                        stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                        Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                        continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                      description: stagingResult is set if the policy's fixes.after
+                        applies, or if another environment waits for the candidate.
                       properties:
                         cluster:
-                          description: cluster is the name of the cluster that has
-                            written the result into a pull request.
+                          description: cluster is the name of the staging cluster
+                            that decides the state. This field is unset if a namespace
+                            decides it.
                           maxLength: 253
                           type: string
                         otherNamespace:
-                          description: otherNamespace is true if the result is from
-                            another namespace or cluster. Only a failure can be from
-                            the ImageUpdate's own namespace.
+                          description: otherNamespace is never set. This field is
+                            internal to Candor.
                           type: boolean
                         release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                          description: release is never set. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
+                        reviewTime:
+                          description: |-
+                            reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                            no such limit.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: |-
+                            state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                            Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                            Urgent. In staging itself, the state is Awaited while another update waits.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the earliest time when the trial can
+                            end. This field is set only in the state OnTrial.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        trial:
+                          description: trial is the time for which staging has run
+                            the version.
+                          properties:
+                            startTime:
+                              description: startTime is the time since which all workloads
+                                have worked with the version.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          required:
+                          - startTime
+                          type: object
                         url:
-                          description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                          description: url is the address of staging's pull request.
                           maxLength: 2048
                           type: string
                       required:
                       - state
                       type: object
+                    statesOwnVersion:
+                      description: statesOwnVersion is true if the image's label for
+                        its version equals its tag. Its source is then not that of
+                        a base image.
+                      type: boolean
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
                         if that tag was pushed again.
@@ -2350,27 +2368,24 @@ spec:
                           the ImageUpdate's own namespace.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: state is Failed, TakenBack or Running.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the time when the version reached the
+                          state. This field is unset if that is unknown.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       url:
                         description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                          the result.
                         maxLength: 2048
                         type: string
                     required:
@@ -2389,54 +2404,75 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: 'source is the unverified address of the source code
-                      that the image or chart states. It ends with #TAG if that is
-                      the stated version.'
+                    description: source is the unverified address of the source code
+                      that the image or chart states.
                     maxLength: 256
                     type: string
                   stagingResult:
-                    description: |-
-                      stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                      Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                      continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                    description: stagingResult is set if the policy's fixes.after
+                      applies, or if another environment waits for the candidate.
                     properties:
                       cluster:
-                        description: cluster is the name of the cluster that has written
-                          the result into a pull request.
+                        description: cluster is the name of the staging cluster that
+                          decides the state. This field is unset if a namespace decides
+                          it.
                         maxLength: 253
                         type: string
                       otherNamespace:
-                        description: otherNamespace is true if the result is from
-                          another namespace or cluster. Only a failure can be from
-                          the ImageUpdate's own namespace.
+                        description: otherNamespace is never set. This field is internal
+                          to Candor.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
+                      reviewTime:
+                        description: |-
+                          reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                          no such limit.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: |-
+                          state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                          Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                          Urgent. In staging itself, the state is Awaited while another update waits.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the earliest time when the trial can
+                          end. This field is set only in the state OnTrial.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
+                      trial:
+                        description: trial is the time for which staging has run the
+                          version.
+                        properties:
+                          startTime:
+                            description: startTime is the time since which all workloads
+                              have worked with the version.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        required:
+                        - startTime
+                        type: object
                       url:
-                        description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                        description: url is the address of staging's pull request.
                         maxLength: 2048
                         type: string
                     required:
                     - state
                     type: object
+                  statesOwnVersion:
+                    description: statesOwnVersion is true if the image's label for
+                      its version equals its tag. Its source is then not that of a
+                      base image.
+                    type: boolean
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
                       if that tag was pushed again.
@@ -2673,6 +2709,33 @@ spec:
                       the branch.
                     maxLength: 64
                     type: string
+                  comparisons:
+                    description: comparisons lists the open pull requests for staging
+                      that Candor has compared with this update's edit.
+                    items:
+                      description: EditComparison is the result of comparing an update's
+                        edit with that of an open pull request for staging.
+                      properties:
+                        release:
+                          description: release identifies the version and its image.
+                            The format is internal to Candor.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        shared:
+                          description: shared is true if both edit the same value.
+                          type: boolean
+                        url:
+                          description: url is the address of staging's pull request.
+                            This field is unset if the update may not know it.
+                          maxLength: 2048
+                          type: string
+                      required:
+                      - release
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   declinedPullRequests:
                     description: declinedPullRequests has the pull request for each
                       item of declinedTags whose address is known.
@@ -2852,6 +2915,44 @@ spec:
                       otherEnvironments is true if the pull request edits a file that other environments can use too. This field is unset until Candor has
                       checked that.
                     type: boolean
+                  otherOutcomes:
+                    description: otherOutcomes lists what the pull requests of other
+                      named clusters show about the candidates.
+                    items:
+                      description: ClusterOutcome is what a pull request shows about
+                        an update in a named cluster.
+                      properties:
+                        cluster:
+                          description: cluster is the name of the cluster.
+                          maxLength: 253
+                          type: string
+                        release:
+                          description: release identifies the version and its image.
+                            The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        state:
+                          description: state is Pending, MayBeShared, Running, Down,
+                            Failed, TakenBack, Declined or Unknown.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time when the update reached the
+                            state. This field is unset if that is unknown.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          type: string
+                      required:
+                      - state
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   others:
                     description: |-
                       others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
@@ -2940,45 +3041,40 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   outcomes:
-                    description: outcomes lists what named clusters have written into
-                      merged pull requests about the candidates, including this cluster's
-                      own outcome.
+                    description: outcomes lists this cluster's merged pull requests,
+                      with what it has last written into each.
                     items:
-                      description: RolloutResult is what the rollouts elsewhere have
-                        shown about a version. It does not name another namespace.
+                      description: OwnOutcome is what this cluster has last written
+                        into a merged pull request.
                       properties:
                         cluster:
-                          description: cluster is the name of the cluster that has
-                            written the result into a pull request.
+                          description: cluster is the name of the cluster.
                           maxLength: 253
                           type: string
                         otherNamespace:
-                          description: otherNamespace is true if the result is from
-                            another namespace or cluster. Only a failure can be from
-                            the ImageUpdate's own namespace.
+                          description: otherNamespace marks a stored item that belongs
+                            in otherOutcomes or comparisons. This field is internal
+                            to Candor.
                           type: boolean
                         release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                          description: release identifies the version and its image.
+                            The format is internal to Candor.
                           maxLength: 64
                           type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: state is Pending, MayBeShared, Running, Down,
+                            Failed, TakenBack, Declined or Unknown.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the time when the update reached the
+                            state. This field is unset if that is unknown.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         url:
-                          description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                          description: url is the address of the pull request.
                           maxLength: 2048
                           type: string
                       required:
@@ -3327,6 +3423,13 @@ spec:
                     containerStartTime:
                       description: containerStartTime is the time when Candor first
                         saw that a node had started a container with the version.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    deletionTime:
+                      description: deletionTime is the time when Candor saw that the
+                        workload of a failed rollout was gone. The failure ends seven
+                        days later.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -4243,27 +4346,24 @@ spec:
                           the ImageUpdate's own namespace.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: state is Failed, TakenBack or Running.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the time when the version reached the
+                          state. This field is unset if that is unknown.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       url:
                         description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                          the result.
                         maxLength: 2048
                         type: string
                     required:
@@ -4282,54 +4382,75 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: 'source is the unverified address of the source code
-                      that the image or chart states. It ends with #TAG if that is
-                      the stated version.'
+                    description: source is the unverified address of the source code
+                      that the image or chart states.
                     maxLength: 256
                     type: string
                   stagingResult:
-                    description: |-
-                      stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                      Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                      continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                    description: stagingResult is set if the policy's fixes.after
+                      applies, or if another environment waits for the candidate.
                     properties:
                       cluster:
-                        description: cluster is the name of the cluster that has written
-                          the result into a pull request.
+                        description: cluster is the name of the staging cluster that
+                          decides the state. This field is unset if a namespace decides
+                          it.
                         maxLength: 253
                         type: string
                       otherNamespace:
-                        description: otherNamespace is true if the result is from
-                          another namespace or cluster. Only a failure can be from
-                          the ImageUpdate's own namespace.
+                        description: otherNamespace is never set. This field is internal
+                          to Candor.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
+                      reviewTime:
+                        description: |-
+                          reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                          no such limit.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: |-
+                          state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                          Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                          Urgent. In staging itself, the state is Awaited while another update waits.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the earliest time when the trial can
+                          end. This field is set only in the state OnTrial.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
+                      trial:
+                        description: trial is the time for which staging has run the
+                          version.
+                        properties:
+                          startTime:
+                            description: startTime is the time since which all workloads
+                              have worked with the version.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        required:
+                        - startTime
+                        type: object
                       url:
-                        description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                        description: url is the address of staging's pull request.
                         maxLength: 2048
                         type: string
                     required:
                     - state
                     type: object
+                  statesOwnVersion:
+                    description: statesOwnVersion is true if the image's label for
+                      its version equals its tag. Its source is then not that of a
+                      base image.
+                    type: boolean
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
                       if that tag was pushed again.

@@ -98,7 +98,8 @@ func (in inspector) inspect(
 		}
 		if c.Chart == nil {
 			stated := read[changes[0].To].Source
-			c.Source = imageupdate.ParseImageSource(stated.Address, stated.Version, c.Tag)
+			c.Source = imageupdate.ParseSource(stated.Address)
+			c.StatesOwnVersion = imageupdate.IsOwnVersion(stated.Version, c.Tag)
 		}
 		c.BuildDates = imageupdate.NewBuildDates(dates, in.clock.Now())
 		u.Status.Candidates[i] = in.platforms.Check(c, platforms)

@@ -12,6 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/scan"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
 // propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
@@ -54,7 +55,10 @@ func (r *Reconciler) chooseOffer(ctx context.Context, p *progress) error {
 		return nil
 	}
 
-	facts := imageupdate.SearchFacts{ScanRemedy: scan.ExplainFailure(imageupdate.WithProposable(u))}
+	proposable := imageupdate.WithProposable(u)
+	facts := imageupdate.SearchFacts{
+		ScanRemedy: scan.ExplainFailure(proposable), StagingWait: staging.Describe(imageupdate.Awaited(&proposable.Status), true),
+	}
 	if p.result.Status == metav1.ConditionFalse {
 		facts.ScanObstacle = p.result.Message
 	}

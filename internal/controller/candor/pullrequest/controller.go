@@ -202,9 +202,7 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 	}
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
-		c.record.Others = nil
-		c.record.Judgments = nil
-		c.record.Outcomes = nil
+		c.record.BranchRecord = candorv1alpha1.BranchRecord{DraftsUnsupported: c.record.DraftsUnsupported}
 		c.record = pullrequest.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}

@@ -24,7 +24,7 @@ func (f *fixture) awaitCluster() *candorv1alpha1.ImageUpdate {
 
 	u := f.addUpdate("shop", "web")
 	f.editStatus(u, func() {
-		u.Status.Proposal.StagingResult = &candorv1alpha1.RolloutResult{State: candorv1alpha1.StagingUnknown}
+		u.Status.Proposal.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnknown}
 		u.Status.Candidates, u.Status.Proposal = []candorv1alpha1.Candidate{*u.Status.Proposal}, nil
 		u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
 	})
@@ -61,7 +61,7 @@ func TestAWaitForAnotherClusterIsWrittenOnlyIfItHasNews(t *testing.T) {
 		p.Body = "<!-- candor update staging " + rollout.IDOf(&u.Status.Candidates[0]) + " other -->"
 	})
 	f.reconcile(u, poll)
-	f.Expect(u.Status.PullRequest.Outcomes).To(ConsistOf(HaveField("State", candorv1alpha1.StagingPending)))
+	f.Expect(u.Status.PullRequest.OtherOutcomes).To(ConsistOf(HaveField("State", candorv1alpha1.StagingPending)))
 }
 
 func TestARestartKeepsTheTimesAtWhichAWaitReadsGit(t *testing.T) {

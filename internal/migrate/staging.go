@@ -1,0 +1,67 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package migrate
+
+import (
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// splitFields gives each fact its own field. Version 0.15.0 stored several in one.
+func splitFields(status *candorv1alpha1.ImageUpdateStatus) {
+	for i := range status.Candidates {
+		splitCandidate(&status.Candidates[i])
+	}
+	if offer := status.Offer(); offer != nil {
+		splitCandidate(offer)
+	}
+
+	if status.PullRequest != nil {
+		splitOutcomes(status.PullRequest)
+	}
+
+	for i := range status.Rollouts {
+		if r := &status.Rollouts[i]; r.State == candorv1alpha1.RolloutFailed && !r.OutageTime.IsZero() {
+			r.DeletionTime, r.OutageTime = r.OutageTime, metav1.Time{}
+		}
+	}
+}
+
+func splitCandidate(c *candorv1alpha1.Candidate) {
+	if source, _, hasTag := strings.Cut(c.Source, "#"); hasTag {
+		c.Source, c.StatesOwnVersion = source, true
+	}
+
+	result := c.StagingResult
+	if result == nil || result.Time.IsZero() || result.State == candorv1alpha1.StagingOnTrial {
+		return
+	}
+	switch result.State {
+	case candorv1alpha1.StagingProven:
+		result.Trial.StartTime = result.Time
+	case candorv1alpha1.StagingUnknown, candorv1alpha1.StagingUnproven:
+		result.ReviewTime = result.Time
+	}
+	result.Time = metav1.Time{}
+}
+
+// splitOutcomes moves the outcomes of other clusters and the comparisons of edits to their own lists.
+func splitOutcomes(record *candorv1alpha1.PullRequestStatus) {
+	var own []candorv1alpha1.OwnOutcome
+	for _, o := range record.Outcomes {
+		switch {
+		case !o.OtherNamespace:
+			own = append(own, o)
+		case o.Cluster != "":
+			record.OtherOutcomes = append(record.OtherOutcomes, o.ClusterOutcome)
+		default:
+			isShared := o.State == candorv1alpha1.StagingShared
+			record.Comparisons = append(record.Comparisons, candorv1alpha1.EditComparison{URL: o.URL, Release: o.Release, Shared: isShared})
+		}
+	}
+	record.Outcomes = own
+}
