@@ -59,20 +59,24 @@ func startTrial(ctx context.Context, seed uint64) *trial {
 	return &trial{weeks: w, first: w.environments[0], second: w.environments[1], failed: sets.New[string]()}
 }
 
-// runPod replaces one of a StatefulSet's Pods.
 func runPod(ctx context.Context, s *service, ordinal int, b *build, state podState) {
-	workload := builder.StatefulSet(s.name, s.image)
+	s.runPod(ctx, ordinal, b.Artifact, state)
+}
+
+// runPod replaces a Pod of the StatefulSet that is named like the image.
+func (t team) runPod(ctx context.Context, ordinal int, image candorv1alpha1.Artifact, state podState) {
+	workload := builder.StatefulSet(t.name, image.Repository)
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(workload), workload)).To(Succeed())
 
-	repository := b.Registry + "/" + s.image
-	pod := builder.Pod(s.name, fmt.Sprint(s.image, "-", ordinal), workload, "StatefulSet")
+	repository := image.Registry + "/" + image.Repository
+	pod := builder.Pod(t.name, fmt.Sprint(workload.Name, "-", ordinal), workload, "StatefulSet")
 	pod.Labels = workload.Spec.Selector.MatchLabels
-	pod.Spec.Containers = []corev1.Container{{Name: "app", Image: repository + ":" + b.Tag}}
+	pod.Spec.Containers = []corev1.Container{{Name: "app", Image: repository + ":" + image.Tag}}
 	Expect(client.IgnoreNotFound(cluster.Client.Delete(ctx, pod.DeepCopy(), client.GracePeriodSeconds(0)))).To(Succeed())
 	Expect(cluster.Client.Create(ctx, pod)).To(Succeed())
 
 	now := metav1.NewTime(clock.Now())
-	status := corev1.ContainerStatus{Name: "app", ImageID: repository + "@" + b.Digest, Ready: state == podReady}
+	status := corev1.ContainerStatus{Name: "app", ImageID: repository + "@" + image.Digest, Ready: state == podReady}
 	if state == podCrashing {
 		status.RestartCount = 5
 		status.State.Waiting = &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}
