@@ -32,7 +32,7 @@ const (
 // otherwise, so the speed of the machine does not decide which of the manager's delays end during a spec's own requests.
 func await[T any](step time.Duration, read func() T) AsyncAssertion {
 	pace := newPace(step)
-	return EventuallyWithOffset(1, func() T {
+	return Eventually(func() T {
 		pace()
 		return read()
 	}).WithPolling(time.Millisecond)
