@@ -61,7 +61,7 @@ func TestAnUpgradeAnnouncesNothingAgain(t *testing.T) {
 		must(0, os.WriteFile("testdata/"+*recordRelease+".json", append(must(json.MarshalIndent(stored, "", " ")), '\n'), 0o600))
 		t.Skip("recorded after these messages:", c.news(0))
 	}
-	for _, commit := range []string{"452cc63e", "efe0f71a", "eab1ddab", "b86930d6", "e0a4f806", "7d8c92f6", "59047c79", "453b898b", "f03f5f3b"} {
+	for _, commit := range []string{"452cc63e", "efe0f71a", "eab1ddab", "b86930d6", "e0a4f806", "7d8c92f6", "59047c79", "453b898b", "f03f5f3b", "ca8f0211"} {
 		t.Run(commit, func(t *testing.T) { newChannel(t, 0, high).expectSilentUpgrade("testdata/" + commit + ".json") })
 	}
 }

@@ -34,7 +34,7 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 	var releases []TableEntry
 	for _, commit := range []string{
 		"fa67a2f", "068a5459", "43a85af1", "f43b309b", "d8d4165d", "452cc63e", "efe0f71a", "eab1ddab", "b86930d6", "e0a4f806", "7d8c92f6",
-		"59047c79", "453b898b", "f03f5f3b",
+		"59047c79", "453b898b", "f03f5f3b", "ca8f0211",
 	} {
 		releases = append(releases, Entry(nil, commit))
 	}

@@ -49,7 +49,7 @@ func restoreRelease(t *testing.T, name string) (*fixture, *candorv1alpha1.ImageU
 }
 
 func TestAnUpgradeNeitherRepeatsNorEditsAPullRequest(t *testing.T) {
-	for _, version := range []string{"0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0"} {
+	for _, version := range []string{"0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0", "0.12.0", "0.13.0", "0.14.0", "0.15.0"} {
 		t.Run(version, func(t *testing.T) {
 			f, u := restoreRelease(t, version+"/open")
 			writes := f.git.Writes()
