@@ -5,10 +5,8 @@ package gitaccess
 
 import (
 	"context"
-	"errors"
 	"time"
 
-	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 )
@@ -80,10 +78,9 @@ func (s *Session) ListClosed(ctx context.Context) ([]*forge.PullRequest, error) 
 	return s.list(ctx, s.Base, forge.Closed)
 }
 
-// list returns no pull requests if their descriptions are too long to read, because those must not hold up a fix.
 func (s *Session) list(ctx context.Context, base string, state forge.State) ([]*forge.PullRequest, error) {
 	pulls, err := s.Repository.ListPullRequests(ctx, base, state)
-	if err != nil && !errors.Is(err, egress.ErrBodyTooLarge) {
+	if err != nil {
 		return nil, s.Explain("list the pull requests", err)
 	}
 	return pulls, nil

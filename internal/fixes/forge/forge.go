@@ -47,7 +47,8 @@ type Repository interface {
 	// CreatePullRequest opens a pull request. A server without drafts returns ErrNoDrafts, or a result for which IgnoresDraftPrefix is true.
 	CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error)
 	// ListPullRequests returns the latest pull requests from this repository's other branches to base, usually in one request. The state
-	// is Open or Closed, and Closed includes Merged. An empty base stands for any branch.
+	// is Open or Closed, and Closed includes Merged. An empty base stands for any branch. The result has only the start of a long
+	// description.
 	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
 	// ListChangedLines returns the lines that a pull request removes and adds, each after "-" or "+". The result is nil if lines may not
 	// show all changes, as for a new, renamed or binary file, or for very many files.

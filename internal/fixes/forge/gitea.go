@@ -207,15 +207,19 @@ func (g *gitea) ListPullRequests(ctx context.Context, base string, state State) 
 	if state == Closed {
 		filter = "state=closed&sort=recentupdate"
 	}
-	var list []giteaPullRequest
-	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls?%s&limit=%d", filter, pageSize), nil, &list)
-	var pulls []*PullRequest
-	for _, p := range list {
-		if p.Base.Ref == cmp.Or(base, p.Base.Ref) && p.Head.Repository == p.Base.Repository {
-			pulls = append(pulls, p.convert())
+
+	return listLatest(func(number, size int) ([]*PullRequest, error) {
+		var list []giteaPullRequest
+		err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls?%s&limit=%d&page=%d", filter, size, number), nil, &list)
+
+		pulls := make([]*PullRequest, len(list))
+		for i, p := range list {
+			if p.Base.Ref == cmp.Or(base, p.Base.Ref) && p.Head.Repository == p.Base.Repository {
+				pulls[i] = p.convert()
+			}
 		}
-	}
-	return pulls, err
+		return pulls, err
+	})
 }
 
 // ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.

@@ -332,19 +332,23 @@ func (g *gitHub) ListPullRequests(ctx context.Context, base string, state State)
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
-	filter := &github.PullRequestListOptions{State: "open", Base: base, ListOptions: github.ListOptions{PerPage: pageSize}}
+	filter := &github.PullRequestListOptions{State: "open", Base: base}
 	if state == Closed {
 		filter.State, filter.Sort, filter.Direction = "closed", "updated", "desc"
 	}
-	list, _, err := g.client.PullRequests.List(ctx, g.Owner, g.Name, filter)
-	var pulls []*PullRequest
-	for _, p := range list {
-		if p.GetHead().GetRepo().GetID() == p.GetBase().GetRepo().GetID() {
-			pull, _ := fromGitHub(p, nil, nil)
-			pulls = append(pulls, pull)
+
+	return listLatest(func(number, size int) ([]*PullRequest, error) {
+		filter.Page, filter.PerPage = number, size
+		list, _, err := g.client.PullRequests.List(ctx, g.Owner, g.Name, filter)
+
+		pulls := make([]*PullRequest, len(list))
+		for i, p := range list {
+			if p.GetHead().GetRepo().GetID() == p.GetBase().GetRepo().GetID() {
+				pulls[i], _ = fromGitHub(p, nil, nil)
+			}
 		}
-	}
-	return pulls, err
+		return pulls, err
+	})
 }
 
 func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {

@@ -10,12 +10,9 @@ import (
 	"log/slog"
 	"net/http"
 	"slices"
-	"strings"
 
 	gitlab "gitlab.com/gitlab-org/api/client-go/v3"
 	"golang.org/x/time/rate"
-
-	"github.com/candor-dev/candor/internal/egress"
 )
 
 var gitLabServer = Server{
@@ -236,10 +233,6 @@ func (g *gitLab) UpdatePullRequest(ctx context.Context, number int64, state Stat
 	return fromGitLab(g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx)))
 }
 
-// gitLabPageSizes lists the sizes to try for a page of merge requests. A description can have a million characters, and the list has no
-// option to omit it. Each size divides the previous one.
-var gitLabPageSizes = []int64{pageSize, 20, 5}
-
 func (g *gitLab) ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error) {
 	filter := &gitlab.ListProjectMergeRequestsOptions{State: new("opened")}
 	if base != "" {
@@ -248,33 +241,21 @@ func (g *gitLab) ListPullRequests(ctx context.Context, base string, state State)
 	if state == Closed { // "closed" would omit the merged ones
 		filter.State, filter.OrderBy = new("all"), new("updated_at")
 	}
-	var pulls []*PullRequest
-	for sizes, count := gitLabPageSizes, int64(0); count < pageSize; {
-		filter.PerPage, filter.Page = sizes[0], count/sizes[0]+1
+
+	return listLatest(func(number, size int) ([]*PullRequest, error) {
+		filter.Page, filter.PerPage = int64(number), int64(size)
 		list, _, err := g.client.MergeRequests.ListProjectMergeRequests(g.project, filter, gitlab.WithContext(ctx))
-		if errors.Is(err, egress.ErrBodyTooLarge) && len(sizes) > 1 {
-			sizes = sizes[1:]
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		for _, m := range list {
+
+		pulls := make([]*PullRequest, len(list))
+		for i, m := range list {
 			pull, _ := fromGitLab(&gitlab.MergeRequest{BasicMergeRequest: *m}, nil, nil)
 			if m.SourceProjectID == m.TargetProjectID && (pull.State == Open) == (state == Open) {
-				pull.Body = strings.Clone(pull.Body[:min(len(pull.Body), maxListedBody)])
-				pulls = append(pulls, pull)
+				pulls[i] = pull
 			}
 		}
-		if int64(len(list)) < sizes[0] {
-			break
-		}
-		count += sizes[0]
-	}
-	return pulls, nil
+		return pulls, err
+	})
 }
-
-// maxListedBody is the length of GitHub's longest description, in bytes. A list from GitLab keeps no more than that.
-const maxListedBody = 64 << 10
 
 func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	page := &gitlab.ListMergeRequestDiffsOptions{ListOptions: gitlab.ListOptions{PerPage: diffPageSize}}

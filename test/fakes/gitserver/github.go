@@ -178,7 +178,7 @@ func (g gitHub) listPulls(r *http.Request) (int, any) {
 			list = append(list, g.format(p))
 		}
 	}
-	return http.StatusOK, list
+	return http.StatusOK, selectPage(r, list, 30)
 }
 
 func (g gitHub) createPull(r *http.Request) (int, any) {
