@@ -23,7 +23,7 @@ const client = "./internal/fixes/forge"
 // rareOperations are each sent by few tests. Without them, the recording is incomplete.
 var rareOperations = []string{
 	"apps/create-installation-access-token", "issues/add-labels", "actions/list-workflow-runs-for-repo",
-	"apps/list-repos-accessible-to-installation", "pulls/list-reviews",
+	"apps/list-repos-accessible-to-installation", "pulls/list-reviews", "repos/get-collaborator-permission-level",
 }
 
 func findDescriptions(t *testing.T) string {

@@ -29,6 +29,7 @@ import (
 const (
 	maxCachedAppTokens = 256
 	maxCachedHeads     = 1024
+	maxCachedAuthors   = 1024
 	// maxCachedRoots is the size of the cache of roots, and rootsOverhead that of an empty result, in bytes.
 	maxCachedRoots, rootsOverhead = 1 << 20, 256
 )
@@ -58,6 +59,8 @@ type caches struct {
 	appTokens *lru.LRUExpireCache
 	// heads has the latest commits of base branches and the names of default branches, for half of the PollInterval.
 	heads *lru.LRUExpireCache
+	// authors has whether the author of a pull request may write to its repository, for the authorTTL.
+	authors *lru.LRUExpireCache
 	// pulls has the open pull requests of base branches.
 	pulls *sizedcache.Cache[string, pullList]
 	// roots has the results of findRoots.
@@ -70,6 +73,7 @@ func (c *Client) caches() *caches {
 			objects:   forge.NewCache(),
 			appTokens: lru.NewLRUExpireCacheWithClock(maxCachedAppTokens, c.Clock),
 			heads:     lru.NewLRUExpireCacheWithClock(maxCachedHeads, c.Clock),
+			authors:   lru.NewLRUExpireCacheWithClock(maxCachedAuthors, c.Clock),
 			pulls:     sizedcache.New[string, pullList](maxCachedPulls),
 			roots:     sizedcache.New[string, []render.Source](maxCachedRoots),
 		}

@@ -5,6 +5,7 @@ package gitaccess
 
 import (
 	"context"
+	"strconv"
 	"time"
 
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -16,6 +17,9 @@ const maxCachedPulls, pullOverhead = 8 << 20, 1 << 10
 
 // unmarkedTTL is how long a repository counts as one that no named cluster uses.
 const unmarkedTTL = 6 * time.Hour
+
+// authorTTL is how long the permission of a pull request's author is not read again.
+const authorTTL = time.Hour
 
 type pullList struct {
 	pulls []*forge.PullRequest
@@ -40,16 +44,47 @@ func (s *Session) ListMarked(ctx context.Context, state forge.State, mayShare, e
 	}
 
 	pulls, _, err := s.share(s.sharingKey(s.RepositoryHash, string(state)), isRecent, func() ([]*forge.PullRequest, error) {
-		all, err := s.list(ctx, "", state)
-		var marked []*forge.PullRequest
-		for _, pull := range all {
-			if kept := pullrequest.KeepMarkers(pull); kept != nil {
-				marked = append(marked, kept)
-			}
-		}
-		return marked, err
+		return s.readMarked(ctx, state)
 	})
 	return pulls, err
+}
+
+// readMarked omits a pull request whose author may not write to the repository, because an author can always edit the description.
+func (s *Session) readMarked(ctx context.Context, state forge.State) ([]*forge.PullRequest, error) {
+	all, err := s.list(ctx, "", state)
+	if err != nil {
+		return nil, err
+	}
+
+	var marked []*forge.PullRequest
+	for _, pull := range all {
+		kept := pullrequest.KeepMarkers(pull)
+		if kept == nil {
+			continue
+		}
+
+		isTrusted, err := s.mayWrite(ctx, pull.Author)
+		if err != nil {
+			return nil, s.Explain("read the permission of the author of pull request "+pullrequest.URL(pull), err)
+		}
+		if isTrusted {
+			marked = append(marked, kept)
+		}
+	}
+	return marked, nil
+}
+
+func (s *Session) mayWrite(ctx context.Context, author forge.User) (bool, error) {
+	key := s.sharingKey(s.RepositoryHash, strconv.FormatInt(author.ID, 10))
+	if cached, isCached := s.caches().authors.Get(key); isCached {
+		return cached.(bool), nil
+	}
+
+	mayWrite, err := s.Repository.MayWrite(ctx, author)
+	if err == nil {
+		s.caches().authors.Add(key, mayWrite, authorTTL)
+	}
+	return mayWrite, err
 }
 
 func (s *Session) share(

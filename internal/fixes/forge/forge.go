@@ -50,6 +50,9 @@ type Repository interface {
 	// is Open or Closed, and Closed includes Merged. An empty base stands for any branch. The result has only the start of a long
 	// description.
 	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
+	// MayWrite reports whether the author of a pull request may write to the repository, in at most one request. On Gitea, it is also
+	// true for the members of an organization's teams that may only read the repository.
+	MayWrite(ctx context.Context, author User) (bool, error)
 	// ListChangedLines returns the lines that a pull request removes and adds, each after "-" or "+". The result is nil if lines may not
 	// show all changes, as for a new, renamed or binary file, or for very many files.
 	ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error)
@@ -143,8 +146,18 @@ type PullRequest struct {
 	IsDraft bool   `json:"-"`
 	// MayConflict is true if the server has found a conflict. On Gitea, it is also true while that check runs. GitHub's lists omit it.
 	MayConflict bool `json:"-"`
+	// Author has opened the pull request, and can always edit its description.
+	Author User `json:"-"`
 	// isPrivate is set only by GitHub.
 	isPrivate bool
+}
+
+// User is an account on a Git server. It is zero if the server names none.
+type User struct {
+	ID    int64
+	Login string
+	// isApp is set only by GitHub.
+	isApp bool
 }
 
 // NewPullRequest describes a pull request to open.

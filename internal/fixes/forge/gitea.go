@@ -222,6 +222,13 @@ func (g *gitea) ListPullRequests(ctx context.Context, base string, state State) 
 	})
 }
 
+// MayWrite reads the users that can be assigned. Gitea shows a user's permission only to administrators, and there it omits teams.
+func (g *gitea) MayWrite(ctx context.Context, author User) (bool, error) {
+	var assignees []User
+	err := g.send(ctx, http.MethodGet, "/assignees", nil, &assignees)
+	return slices.ContainsFunc(assignees, func(user User) bool { return user.ID == author.ID }), err
+}
+
 // ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
 func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	var refs []struct{ Object struct{ SHA string } }
@@ -327,6 +334,7 @@ type giteaPullRequest struct {
 	Title, Body, State string
 	Merged, Draft      bool
 	Mergeable          bool
+	User               User
 	Head, Base         struct {
 		SHA, Ref   string
 		Repository int64 `json:"repo_id"`
@@ -336,7 +344,7 @@ type giteaPullRequest struct {
 func (p giteaPullRequest) convert() *PullRequest {
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
-		Commit: p.Head.SHA, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft,
+		Commit: p.Head.SHA, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft, Author: p.User,
 		MayConflict: p.State == "open" && !p.Draft && !p.Mergeable, // a draft is never mergeable
 	}
 }

@@ -351,6 +351,23 @@ func (g *gitHub) ListPullRequests(ctx context.Context, base string, state State)
 	})
 }
 
+func (g *gitHub) MayWrite(ctx context.Context, author User) (bool, error) {
+	// GitHub shows no permission for an App, such as Renovate or Dependabot. One that has opened a pull request has write access to all
+	// pull requests, because an administrator has installed it.
+	if author.isApp || author.Login == "" {
+		return author.isApp, nil
+	}
+	if err := g.logIn(ctx); err != nil {
+		return false, err
+	}
+
+	level, _, err := g.client.Repositories.GetPermissionLevel(ctx, g.Owner, g.Name, author.Login)
+	if IsNotFound(err) { // the account is gone
+		return false, nil
+	}
+	return level.GetPermission() == "write" || level.GetPermission() == "admin", err
+}
+
 func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
@@ -495,6 +512,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
 		Branch: p.GetHead().GetRef(), Base: p.GetBase().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
 		State:     stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
+		Author:    User{ID: p.GetUser().GetID(), Login: p.GetUser().GetLogin(), isApp: p.GetUser().GetType() == "Bot"},
 		isPrivate: p.GetBase().GetRepo().GetPrivate(),
 	}, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	gitlab "gitlab.com/gitlab-org/api/client-go/v3"
 	"golang.org/x/time/rate"
+	"k8s.io/utils/ptr"
 )
 
 var gitLabServer = Server{
@@ -257,6 +258,15 @@ func (g *gitLab) ListPullRequests(ctx context.Context, base string, state State)
 	})
 }
 
+// MayWrite includes the roles that a user has through a group.
+func (g *gitLab) MayWrite(ctx context.Context, author User) (bool, error) {
+	member, _, err := g.client.ProjectMembers.GetInheritedProjectMember(g.project, author.ID, gitlab.WithContext(ctx))
+	if IsNotFound(err) { // the user is no member
+		return false, nil
+	}
+	return member != nil && member.AccessLevel >= gitlab.DeveloperPermissions, err
+}
+
 func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	page := &gitlab.ListMergeRequestDiffsOptions{ListOptions: gitlab.ListOptions{PerPage: diffPageSize}}
 	files, _, err := g.client.MergeRequests.ListMergeRequestDiffs(g.project, pull.Number, page, gitlab.WithContext(ctx))
@@ -315,8 +325,11 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 	if err != nil {
 		return nil, err
 	}
+
+	author := ptr.Deref(m.Author, gitlab.BasicUser{})
 	return &PullRequest{
 		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
 		Commit: m.SHA, Branch: m.SourceBranch, Base: m.TargetBranch, IsDraft: m.Draft, MayConflict: m.HasConflicts,
+		Author: User{ID: author.ID, Login: author.Username},
 	}, nil
 }

@@ -59,3 +59,38 @@ func TestAListFromGiteaThatExceedsOneResponseIsComplete(t *testing.T) {
 
 	NewWithT(t).Expect(r.ListPullRequests(t.Context(), "main", forge.Open)).To(HaveLen(2))
 }
+
+func TestOnlyAWriterOrABotMayWrite(t *testing.T) {
+	for _, provider := range []forge.Provider{forge.GitHub, forge.GitLab} {
+		t.Run(string(provider), func(t *testing.T) {
+			g := NewWithT(t)
+			s, r := startFake(t, provider)
+			s.Open("update", "Update", map[string]string{"notes.txt": "new"})
+
+			for author, want := range map[gitserver.Account]bool{
+				gitserver.Writer: true, gitserver.Bot: true, gitserver.Reader: false, gitserver.Stranger: false,
+			} {
+				s.Edit(1, func(p *gitserver.PullRequest) { p.Author = author })
+				pulls, err := r.ListPullRequests(t.Context(), "main", forge.Open)
+				g.Expect(err).NotTo(HaveOccurred())
+				g.Expect(r.MayWrite(t.Context(), pulls[0].Author)).To(Equal(want), pulls[0].Author.Login)
+			}
+		})
+	}
+}
+
+func TestAReaderOnGiteaCanOpenAPullRequestButMayNotWrite(t *testing.T) {
+	g := NewWithT(t)
+	u, r := startGitea(t)
+	u.Open("update", "Update", map[string]string{"notes.txt": "new"})
+	u.CreateBranch("notes")
+	u.Commit("notes", map[string]string{"notes.txt": "other"})
+	u.Token = u.AddReader()
+	u.OpenExisting("notes", "Add the notes")
+
+	pulls, err := r.ListPullRequests(t.Context(), "main", forge.Open)
+	g.Expect(pulls, err).To(HaveLen(2))
+	for _, pull := range pulls {
+		g.Expect(r.MayWrite(t.Context(), pull.Author)).To(Equal(pull.Branch == "update"), pull.Author.Login)
+	}
+}

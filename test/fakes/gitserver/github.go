@@ -26,8 +26,9 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
 			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns, "GET /actions/runs": g.listWorkflowRuns,
 			"GET /pulls/{number}/files": g.listFiles, "POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
-			"GET /pulls/{number}/reviews":    g.listReviews,
-			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
+			"GET /pulls/{number}/reviews":           g.listReviews,
+			"POST /issues/{number}/comments":        func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
+			"GET /collaborators/{login}/permission": g.getPermission,
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))
 		}
@@ -243,6 +244,7 @@ func (g gitHub) format(p *PullRequest) object {
 	}
 	out := object{
 		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft,
+		"user":     p.Author.formatForGitHub(),
 		"head":     object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}},
 		"base":     object{"ref": p.Base, "repo": object{"id": 1, "private": g.isPrivate()}},
 		"html_url": fmt.Sprintf("%s/%s/%s/pull/%d", g.URL, Owner, Name, p.Number),

@@ -24,6 +24,7 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
 			"GET ":                         g.getProject,
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
+			"GET /members/all/{user}":                g.getMember,
 			"GET /merge_requests/{number}/diffs":     g.listDiffs,
 			"GET /merge_requests/{number}/notes":     g.listNotes,
 			"GET /merge_requests/{number}/reviewers": g.listReviewers,
@@ -195,6 +196,7 @@ func (g gitLab) format(p *PullRequest) object {
 		"id": 9000 + p.Number, "iid": p.Number, "title": p.Title, "description": strings.TrimSpace(p.Body), "sha": p.Commit,
 		"state": strings.Replace(p.State, "open", "opened", 1), "source_project_id": 1, "target_project_id": 1,
 		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title),
+		"author":  object{"id": p.Author.id(), "username": logins[p.Author]},
 		"web_url": fmt.Sprintf("%s/%s/%s/-/merge_requests/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.isFork {

@@ -46,6 +46,8 @@ type PullRequest struct {
 	Number                                   int64
 	Title, Body, State, Base, Branch, Commit string
 	Labels, Comments                         []string
+	// Author defaults to Writer.
+	Author Account
 	// IsDraft is used only by GitHub. On GitLab, the title decides.
 	IsDraft bool
 	// Check is the state of the one check for the latest commit: empty, "pending", "success" or "failure".

@@ -206,6 +206,12 @@ func (r *Repository) Open(branch, title string, files map[string]string) {
 	r.t.Helper()
 	r.CreateBranch(branch)
 	r.Commit(branch, files)
+	r.OpenExisting(branch, title)
+}
+
+// OpenExisting opens a pull request from an existing branch, which needs only read access.
+func (r *Repository) OpenExisting(branch, title string) {
+	r.t.Helper()
 	r.send(http.MethodPost, "/pulls", map[string]string{"base": "main", "head": branch, "title": title})
 }
 

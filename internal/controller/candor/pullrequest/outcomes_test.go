@@ -4,6 +4,7 @@
 package pullrequest
 
 import (
+	"fmt"
 	"net/http"
 	"testing"
 	"time"
@@ -118,4 +119,30 @@ func TestAReopeningKeepsTheOutcomeThatAMergedPullRequestIsOwed(t *testing.T) {
 	f.expect(u, poll, "PullRequestLeftAlone")
 	f.Expect(u.Status.PullRequest.Number).To(BeEquivalentTo(1))
 	f.Expect(u.Status.PullRequest.Outcomes).To(owed)
+}
+
+// markUpdate opens a pull request with the marker of the cluster "staging" for u's first candidate.
+func (f *fixture) markUpdate(u *candorv1alpha1.ImageUpdate, author gitserver.Account) {
+	number := int64(len(f.git.PullRequests()) + 1)
+	f.git.Open(fmt.Sprint("candor/web-0123456789-", number), "Update staging", map[string]string{"staging.txt": "new"})
+	f.git.Edit(number, func(p *gitserver.PullRequest) {
+		p.Author = author
+		p.Body = "<!-- candor update staging " + rollout.IDOf(&u.Status.Candidates[0]) + " other -->"
+	})
+}
+
+func TestAMarkerCountsOnlyIfItsAuthorMayWrite(t *testing.T) {
+	f := newFixture(t)
+	u := f.awaitCluster()
+	idle := f.countRequests(u, poll)
+
+	f.markUpdate(u, gitserver.Reader)
+	f.markUpdate(u, gitserver.Reader)
+	f.Expect(f.countRequests(u, poll)).To(Equal(idle+1), "one request for each author")
+	f.Expect(f.countRequests(u, poll)).To(Equal(idle))
+	f.Expect(u.Status.PullRequest.Outcomes).To(BeEmpty())
+
+	f.markUpdate(u, gitserver.Writer)
+	f.reconcile(u, poll)
+	f.Expect(u.Status.PullRequest.Outcomes).To(ConsistOf(HaveField("URL", HaveSuffix("/3"))))
 }
