@@ -146,6 +146,8 @@ type PullRequest struct {
 	IsDraft bool   `json:"-"`
 	// MayConflict is true if the server has found a conflict. On Gitea, it is also true while that check runs. GitHub's lists omit it.
 	MayConflict bool `json:"-"`
+	// MergeCommit is set only by Gitea and Forgejo, after a merge. In their lists, Commit can follow a later branch of the same name.
+	MergeCommit string `json:"-"`
 	// Author has opened the pull request, and can always edit its description.
 	Author User `json:"-"`
 	// isPrivate is set only by GitHub.

@@ -186,7 +186,30 @@ func (g *gitea) FindPullRequest(ctx context.Context, base, branch string) (*Pull
 }
 
 func (g *gitea) GetPullRequest(ctx context.Context, number int64) (*PullRequest, error) {
-	return g.sendPullRequest(ctx, http.MethodGet, fmt.Sprint("/pulls/", number), nil)
+	pull, err := g.sendPullRequest(ctx, http.MethodGet, fmt.Sprint("/pulls/", number), nil)
+	if err != nil || pull.State != Merged || pull.Branch == pullRef(number) {
+		return pull, err
+	}
+
+	// The branch exists, so Gitea has reported its present head. Renovate may have used the name again since the merge.
+	merged, err := g.readPullRef(ctx, number)
+	if err != nil && !IsNotFound(err) {
+		return nil, err
+	}
+	pull.Commit = cmp.Or(merged, pull.Commit)
+	return pull, nil
+}
+
+// pullRef is also what Gitea reports as the branch of a pull request, once that was deleted.
+func pullRef(number int64) string { return fmt.Sprintf("refs/pull/%d/head", number) }
+
+// readPullRef returns the commit that Gitea keeps for a pull request, or "". It follows the branch with a delay, and only until the merge.
+func (g *gitea) readPullRef(ctx context.Context, number int64) (string, error) {
+	var refs []struct{ Object struct{ SHA string } }
+	if err := g.send(ctx, http.MethodGet, "/git/"+pullRef(number), nil, &refs); err != nil || len(refs) != 1 {
+		return "", err
+	}
+	return refs[0].Object.SHA, nil
 }
 
 func (g *gitea) CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error) {
@@ -231,11 +254,11 @@ func (g *gitea) MayWrite(ctx context.Context, author User) (bool, error) {
 
 // ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
 func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
-	var refs []struct{ Object struct{ SHA string } }
-	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/git/refs/pull/%d/head", pull.Number), nil, &refs); err != nil {
+	commit, err := g.readPullRef(ctx, pull.Number)
+	if err != nil {
 		return nil, err
 	}
-	if len(refs) != 1 || refs[0].Object.SHA != pull.Commit {
+	if commit == "" || commit != pull.Commit {
 		return nil, ErrDiffPending
 	}
 
@@ -334,6 +357,7 @@ type giteaPullRequest struct {
 	Title, Body, State string
 	Merged, Draft      bool
 	Mergeable          bool
+	MergeCommit        string `json:"merge_commit_sha"`
 	User               User
 	Head, Base         struct {
 		SHA, Ref   string
@@ -344,7 +368,7 @@ type giteaPullRequest struct {
 func (p giteaPullRequest) convert() *PullRequest {
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
-		Commit: p.Head.SHA, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft, Author: p.User,
+		Commit: p.Head.SHA, MergeCommit: p.MergeCommit, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft, Author: p.User,
 		MayConflict: p.State == "open" && !p.Draft && !p.Mergeable, // a draft is never mergeable
 	}
 }

@@ -27,13 +27,6 @@ func startFake(t *testing.T, provider forge.Provider) (*gitserver.Server, forge.
 	return s, connect(t, forge.Options{Provider: provider, Host: s.URL, Token: gitserver.Token})
 }
 
-// startGitea returns the repository of a real server, and a client for it.
-func startGitea(t *testing.T) (*gitea.Repository, forge.Repository) {
-	s := gitea.Start(t, "127.0.0.1:0")
-	u := s.CreateRepository(t, "deploy", oneFile)
-	return u, connect(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Token: s.Token})
-}
-
 var longDescription = strings.Repeat("x", forge.MaxResponse/2+1)
 
 func TestAListThatExceedsOneResponseIsComplete(t *testing.T) {
@@ -48,16 +41,6 @@ func TestAListThatExceedsOneResponseIsComplete(t *testing.T) {
 			NewWithT(t).Expect(r.ListPullRequests(t.Context(), "main", forge.Open)).To(HaveLen(2))
 		})
 	}
-}
-
-func TestAListFromGiteaThatExceedsOneResponseIsComplete(t *testing.T) {
-	u, r := startGitea(t)
-	for number := range int64(2) {
-		u.Open(fmt.Sprint("update-", number), "Update", map[string]string{"notes.txt": "new"})
-		u.Edit(number+1, "Update", longDescription)
-	}
-
-	NewWithT(t).Expect(r.ListPullRequests(t.Context(), "main", forge.Open)).To(HaveLen(2))
 }
 
 func TestOnlyAWriterOrABotMayWrite(t *testing.T) {
@@ -79,18 +62,50 @@ func TestOnlyAWriterOrABotMayWrite(t *testing.T) {
 	}
 }
 
-func TestAReaderOnGiteaCanOpenAPullRequestButMayNotWrite(t *testing.T) {
-	g := NewWithT(t)
-	u, r := startGitea(t)
-	u.Open("update", "Update", map[string]string{"notes.txt": "new"})
-	u.CreateBranch("notes")
-	u.Commit("notes", map[string]string{"notes.txt": "other"})
-	u.Token = u.AddReader()
-	u.OpenExisting("notes", "Add the notes")
-
-	pulls, err := r.ListPullRequests(t.Context(), "main", forge.Open)
-	g.Expect(pulls, err).To(HaveLen(2))
-	for _, pull := range pulls {
-		g.Expect(r.MayWrite(t.Context(), pull.Author)).To(Equal(pull.Branch == "update"), pull.Author.Login)
+func TestPullRequestsOnGitea(t *testing.T) {
+	s := gitea.Start(t, "127.0.0.1:0")
+	create := func(t *testing.T, name string) (*gitea.Repository, forge.Repository) {
+		return s.CreateRepository(t, name, oneFile), connect(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Name: name, Token: s.Token})
 	}
+
+	t.Run("a list that exceeds one response is complete", func(t *testing.T) {
+		u, r := create(t, "long")
+		for number := range int64(2) {
+			u.Open(fmt.Sprint("update-", number), "Update", map[string]string{"notes.txt": "new"})
+			u.Edit(number+1, "Update", longDescription)
+		}
+
+		NewWithT(t).Expect(r.ListPullRequests(t.Context(), "main", forge.Open)).To(HaveLen(2))
+	})
+
+	t.Run("a reader can open a pull request, but may not write", func(t *testing.T) {
+		g := NewWithT(t)
+		u, r := create(t, "read")
+		u.Open("update", "Update", map[string]string{"notes.txt": "new"})
+		u.CreateBranch("notes")
+		u.Commit("notes", map[string]string{"notes.txt": "other"})
+		u.Token = u.AddReader()
+		u.OpenExisting("notes", "Add the notes")
+
+		pulls, err := r.ListPullRequests(t.Context(), "main", forge.Open)
+		g.Expect(pulls, err).To(HaveLen(2))
+		for _, pull := range pulls {
+			g.Expect(r.MayWrite(t.Context(), pull.Author)).To(Equal(pull.Branch == "update"), pull.Author.Login)
+		}
+	})
+
+	t.Run("a merged pull request keeps its commits if its branch's name is used again", func(t *testing.T) {
+		g := NewWithT(t)
+		u, r := create(t, "reused")
+		u.Open("renovate/all", "Update", map[string]string{"notes.txt": "new"})
+		u.Merge(1)
+		merged, err := r.GetPullRequest(t.Context(), 1)
+		g.Expect(merged, err).To(HaveField("MergeCommit", Not(BeEmpty())))
+
+		u.Open("renovate/all", "Update again", map[string]string{"notes.txt": "newer"})
+
+		keepsCommits := And(HaveField("Commit", merged.Commit), HaveField("MergeCommit", merged.MergeCommit))
+		g.Expect(r.GetPullRequest(t.Context(), 1)).To(keepsCommits)
+		g.Expect(r.ListPullRequests(t.Context(), "main", forge.Closed)).To(ConsistOf(keepsCommits))
+	})
 }
