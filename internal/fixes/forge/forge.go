@@ -70,6 +70,7 @@ type Repository interface {
 	// AddComment comments on a pull request.
 	AddComment(ctx context.Context, number int64, text string) error
 	// UpdatePullRequest closes or reopens a pull request and replaces its body, in one request. The state Merged changes only the body.
+	// A body that exceeds the server's limit loses its end.
 	UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error)
 }
 

@@ -317,10 +317,17 @@ func (g *gitHub) CreatePullRequest(ctx context.Context, p NewPullRequest) (*Pull
 	return pull, err
 }
 
+// maxGitHubBody is the length of the longest description, in characters. Dependabot's release notes can use all of it.
+const maxGitHubBody = 65536
+
 func (g *gitHub) UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
+	if characters := []rune(body); len(characters) > maxGitHubBody {
+		body = string(characters[:maxGitHubBody])
+	}
+
 	update := &github.PullRequest{Body: &body}
 	if state != Merged {
 		update.State = new(strings.ToLower(string(state)))

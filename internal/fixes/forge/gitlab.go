@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"net/http"
 	"slices"
+	"strings"
 
 	gitlab "gitlab.com/gitlab-org/api/client-go/v3"
 	"golang.org/x/time/rate"
@@ -229,7 +230,14 @@ func (g *gitLab) CreatePullRequest(ctx context.Context, p NewPullRequest) (*Pull
 	}, gitlab.WithContext(ctx)))
 }
 
+// maxGitLabBody is the default length of the longest description, in bytes.
+const maxGitLabBody = 1 << 20
+
 func (g *gitLab) UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error) {
+	if len(body) > maxGitLabBody {
+		body = strings.ToValidUTF8(body[:maxGitLabBody], "")
+	}
+
 	update := &gitlab.UpdateMergeRequestOptions{StateEvent: map[State]*string{Open: new("reopen"), Closed: new("close")}[state], Description: &body}
 	return fromGitLab(g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx)))
 }

@@ -43,6 +43,26 @@ func TestAListThatExceedsOneResponseIsComplete(t *testing.T) {
 	}
 }
 
+func TestADescriptionThatExceedsTheLimitLosesItsEnd(t *testing.T) {
+	for provider, full := range map[forge.Provider]string{
+		forge.GitHub: strings.Repeat("ö", 65536),
+		forge.GitLab: strings.Repeat("ö", 1<<19),
+	} {
+		t.Run(string(provider), func(t *testing.T) {
+			g := NewWithT(t)
+			s, r := startFake(t, provider)
+			s.Open("update", "Update", map[string]string{"notes.txt": "new"})
+			s.Merge(1)
+
+			body := "Outcome: " + full
+			pull, err := r.UpdatePullRequest(t.Context(), 1, forge.Merged, body)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(strings.HasPrefix(body, pull.Body)).To(BeTrue())
+			g.Expect(len(pull.Body)).To(BeNumerically("~", len(full), 10))
+		})
+	}
+}
+
 func TestOnlyAWriterOrABotMayWrite(t *testing.T) {
 	for _, provider := range []forge.Provider{forge.GitHub, forge.GitLab} {
 		t.Run(string(provider), func(t *testing.T) {

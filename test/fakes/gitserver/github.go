@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/golang-jwt/jwt/v5"
 )
@@ -202,6 +203,9 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 	if p == nil {
 		return http.StatusNotFound, "Not Found"
 	} else if in.State != "" && (p.State == "merged" || g.branches[p.Branch] == "") {
+		return http.StatusUnprocessableEntity, "Validation Failed"
+	}
+	if utf8.RuneCountInString(in.Body) > 65536 {
 		return http.StatusUnprocessableEntity, "Validation Failed"
 	}
 	if isReopened := in.State == "open" && p.State == "closed"; isReopened && g.branches[p.Branch] != p.Commit {
