@@ -4,6 +4,7 @@
 package pullrequest
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -22,9 +23,8 @@ import (
 )
 
 // Between clusters, a pull request carries the outcome of its update. A named cluster marks its own pull requests, and writes a line into
-// the description of each merged one. Only its author and the users with write access can edit that, but
-// another tool can copy a stranger's release
-// notes into it. An outcome therefore has the pull request's commit, which such notes cannot know.
+// the description of each merged one. Only its author and the users with write access can edit that, but another tool can copy a
+// stranger's release notes into it. An outcome therefore has one of the pull request's commits, which such notes cannot know.
 //
 // Other versions of Candor read these markers, so they can only gain fields at the end.
 
@@ -62,8 +62,9 @@ func WithOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome)
 		return line
 	})
 
+	commit := cmp.Or(pull.MergeCommit, pull.Commit) // a server that has a MergeCommit can list another Commit later
 	return fmt.Sprintf("<!-- candor outcome %s %s %s %d %s -->\n**In cluster %s, %s.**\n\n%s",
-		outcome.Cluster, outcome.Release, outcome.State, outcome.Time.Unix(), pull.Commit, code(outcome.Cluster), describeOutcome(outcome), body)
+		outcome.Cluster, outcome.Release, outcome.State, outcome.Time.Unix(), commit, code(outcome.Cluster), describeOutcome(outcome), body)
 }
 
 // HasOutcome reports whether another ImageUpdate or an earlier check has written an outcome's state.
@@ -94,7 +95,8 @@ func listWritten(pull *forge.PullRequest) []candorv1alpha1.ClusterOutcome {
 	for _, match := range outcomeLine.FindAllStringSubmatch(pull.Body, -1) {
 		seconds, err := strconv.ParseInt(match[4], 10, 64)
 		isUndated := seconds <= 0 && match[3] == string(candorv1alpha1.StagingRunning)
-		if err != nil || isUndated || pull.State != forge.Merged || match[5] != pull.Commit {
+		isCopied := match[5] != pull.Commit && match[5] != pull.MergeCommit
+		if err != nil || isUndated || isCopied || pull.State != forge.Merged {
 			continue
 		}
 		outcome := candorv1alpha1.ClusterOutcome{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingState(match[3])}

@@ -67,6 +67,15 @@ func TestAnOutcomeCountsOnlyInTheMergedPullRequestThatItWasWrittenFor(t *testing
 	g.Expect(readStates(newMerged("Quoted: " + body))).To(BeEmpty())
 }
 
+func TestAnOutcomeOutlastsALaterBranchOfTheSameName(t *testing.T) {
+	pull := newMerged("")
+	pull.MergeCommit = "decaf"
+	pull.Body = WithOutcome(pull, newOutcome("staging", candorv1alpha1.StagingFailed))
+
+	pull.Commit = "later"
+	NewWithT(t).Expect(readStates(pull)).To(ConsistOf("staging Failed"))
+}
+
 func TestAPullRequestOfANamedClusterShowsWhatAnUpdateWaitsFor(t *testing.T) {
 	u := newFacts("").Update
 	u.Status.Origin = &candorv1alpha1.Origin{Path: "staging"}

@@ -140,9 +140,9 @@ func TestAMarkerCountsOnlyIfItsAuthorMayWrite(t *testing.T) {
 	f.markUpdate(u, gitserver.Reader)
 	f.Expect(f.countRequests(u, poll)).To(Equal(idle+1), "one request for each author")
 	f.Expect(f.countRequests(u, poll)).To(Equal(idle))
-	f.Expect(u.Status.PullRequest.Outcomes).To(BeEmpty())
+	f.Expect(u.Status.PullRequest.OtherOutcomes).To(BeEmpty())
 
 	f.markUpdate(u, gitserver.Writer)
 	f.reconcile(u, poll)
-	f.Expect(u.Status.PullRequest.Outcomes).To(ConsistOf(HaveField("URL", HaveSuffix("/3"))))
+	f.Expect(u.Status.PullRequest.OtherOutcomes).To(ConsistOf(HaveField("URL", HaveSuffix("/3"))))
 }
