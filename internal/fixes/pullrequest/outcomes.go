@@ -74,6 +74,26 @@ func HasOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome) 
 	})
 }
 
+// ListLostOutcomes returns the outcomes that this cluster has written, but that their pull requests lack. Each edit replaces the whole
+// description, so another cluster can undo one. A pull request that is not among pulls counts as unchanged.
+func ListLostOutcomes(own []candorv1alpha1.OwnOutcome, pulls []*forge.PullRequest) []candorv1alpha1.ClusterOutcome {
+	var lost []candorv1alpha1.ClusterOutcome
+	for _, outcome := range own {
+		lacksIt := func(pull *forge.PullRequest) bool {
+			return URL(pull) == outcome.URL && !HasOutcome(pull, outcome.ClusterOutcome)
+		}
+		if IsWritten(outcome) && slices.ContainsFunc(pulls, lacksIt) {
+			lost = append(lost, outcome.ClusterOutcome)
+		}
+	}
+	return lost
+}
+
+// IsWritten is false for a merged pull request that has yet to get its first outcome.
+func IsWritten(outcome candorv1alpha1.OwnOutcome) bool {
+	return outcome.State != candorv1alpha1.StagingPending
+}
+
 func describeOutcome(outcome candorv1alpha1.ClusterOutcome) string {
 	when := outcome.Time.UTC().Format(imageupdate.MinuteLayout)
 	switch outcome.State {

@@ -67,6 +67,29 @@ func TestAnOutcomeCountsOnlyInTheMergedPullRequestThatItWasWrittenFor(t *testing
 	g.Expect(readStates(newMerged("Quoted: " + body))).To(BeEmpty())
 }
 
+func TestAnOutcomeIsLostIfItsPullRequestShowsAnotherOrNone(t *testing.T) {
+	const pending, running, failed = candorv1alpha1.StagingPending, candorv1alpha1.StagingRunning, candorv1alpha1.StagingFailed
+	for name, c := range map[string]struct {
+		written candorv1alpha1.StagingState
+		url     string
+		shown   candorv1alpha1.ClusterOutcome
+		isLost  bool
+	}{
+		"the same outcome":            {failed, "https://git.test/1", newOutcome("staging", failed), false},
+		"an earlier outcome":          {failed, "https://git.test/1", newOutcome("staging", running), true},
+		"only another cluster's":      {failed, "https://git.test/1", newOutcome("lab", failed), true},
+		"no outcome was written yet":  {pending, "https://git.test/1", newOutcome("lab", failed), false},
+		"a pull request that is gone": {failed, "https://git.test/2", newOutcome("lab", failed), false},
+	} {
+		own := candorv1alpha1.OwnOutcome{ClusterOutcome: newOutcome("staging", c.written)}
+		own.URL = c.url
+		pull := newMerged(WithOutcome(newMerged(""), c.shown))
+
+		lost := ListLostOutcomes([]candorv1alpha1.OwnOutcome{own}, []*forge.PullRequest{pull})
+		NewWithT(t).Expect(len(lost) > 0).To(Equal(c.isLost), name)
+	}
+}
+
 func TestAnOutcomeOutlastsALaterBranchOfTheSameName(t *testing.T) {
 	pull := newMerged("")
 	pull.MergeCommit = "decaf"

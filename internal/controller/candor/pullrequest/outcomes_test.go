@@ -10,6 +10,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -145,4 +146,41 @@ func TestAMarkerCountsOnlyIfItsAuthorMayWrite(t *testing.T) {
 	f.markUpdate(u, gitserver.Writer)
 	f.reconcile(u, poll)
 	f.Expect(u.Status.PullRequest.OtherOutcomes).To(ConsistOf(HaveField("URL", HaveSuffix("/3"))))
+}
+
+func TestAnOutcomeThatAnotherClusterHasOverwrittenIsWrittenAgain(t *testing.T) {
+	f := newFixture(t)
+	f.running = f.newReconciler()
+	f.running.Cluster = "staging"
+	u := f.openFor(better("1.0.5", 0))
+	f.git.Merge(1)
+	f.expect(u, poll, "PullRequestMerged")
+	before := f.git.PullRequests()[0].Body
+
+	t.Log("the version fails, and the old image loses its Findings")
+	now := metav1.NewTime(f.clock.Now())
+	f.editStatus(u, func() {
+		u.Status.Rollouts = []candorv1alpha1.Rollout{{
+			Container: u.Spec.Containers[0], Tag: "1.0.5", Digest: u.Status.PullRequest.Digest,
+			State: candorv1alpha1.RolloutFailed, Cause: candorv1alpha1.FailureCrash, ContainerStartTime: now, FailureTime: now,
+		}}
+		u.Status.Proposal = nil
+	})
+	f.edit(u, func() { u.Spec.Containers = nil })
+	f.reconcile(u, 0)
+	hasOutcome := ContainSubstring("<!-- candor outcome staging ")
+	f.Expect(f.git.PullRequests()[0].Body).To(hasOutcome)
+
+	t.Log("another cluster has read the description before that edit")
+	f.git.Edit(1, func(p *gitserver.PullRequest) {
+		p.Body = "<!-- candor outcome lab 1 Failed 1 " + p.Commit + " -->\nText\n\n" + before
+	})
+	f.reconcile(u, poll)
+	f.Expect(f.git.PullRequests()[0].Body).To(And(hasOutcome, ContainSubstring("<!-- candor outcome lab ")))
+
+	t.Log("the checks end once the outcome has stayed")
+	writes := f.git.Writes()
+	f.reconcile(u, poll)
+	f.Expect(f.git.Writes()).To(Equal(writes))
+	f.Expect(f.countRequests(u, day)).To(BeZero())
 }
