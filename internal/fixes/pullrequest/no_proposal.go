@@ -66,6 +66,9 @@ func (f Facts) reportFinal() Decision {
 // Fail returns the result of a check that a fault has ended. The team is asked to repair the access to Git only if a fix depends on it.
 // If Candor was merely looking for other tools' pull requests, it keeps its last result and tries again later.
 func Fail(f Facts, failure *fault.Fault) *Result {
+	if f.IsPoll && f.canOnlyWait() { // an outage must not empty the queue, and the proposal reads the outcomes again before it opens
+		return f.reportWait().Result
+	}
 	if f.Record.IsOpen() || f.proposal() != nil || f.followsCompanions() || f.awaitsCluster() {
 		return ResultOf(failure)
 	}

@@ -196,14 +196,24 @@ func (f Facts) awaitsCluster() bool {
 	return f.awaited() != nil && f.Settings.After != nil && len(f.Settings.After.Clusters) > 0
 }
 
-// NextPoll returns the time of the next check of an update that waits for another cluster, or else zero. These polls are not stored, which
-// would cost a write for each. They are whole PollIntervals before the stored check, so a restart does not move them.
+// isQueuedBesideClusters reports whether another cluster can report a failure while the proposal waits for a limit. By its turn, that
+// cluster's pull request may no longer be among the latest ones.
+func (f Facts) isQueuedBesideClusters() bool {
+	listsCluster := f.Settings.After != nil && len(f.Settings.After.Clusters) > 0
+	return f.Record.Wait != nil && (f.Cluster != "" || listsCluster || len(f.Record.OtherOutcomes) > 0)
+}
+
+// NextPoll returns the time when a waiting update next reads the outcomes of other clusters, or else zero. These polls are not stored,
+// which would cost a write for each. They are whole PollIntervals before the stored check, so a restart does not move them.
 func NextPoll(f Facts) time.Time {
 	remaining := f.Record.NextCheckTime.Sub(f.Now)
-	if remaining <= f.PollInterval || !f.awaitsCluster() {
+	if remaining <= f.PollInterval {
 		return time.Time{}
 	}
-	if hasFailed := Condition(f.Update).Reason != f.reportRecord().Result.Reason; hasFailed { // a fault has its own delay
+
+	// A fault has its own delay. It also ends the wait for a limit.
+	awaitsWithoutFault := f.awaitsCluster() && Condition(f.Update).Reason == f.reportRecord().Result.Reason
+	if !awaitsWithoutFault && !f.isQueuedBesideClusters() {
 		return time.Time{}
 	}
 	return f.Record.NextCheckTime.Add(-(remaining - 1).Truncate(f.PollInterval))
@@ -211,7 +221,7 @@ func NextPoll(f Facts) time.Time {
 
 // mustReadOutcomes reports whether a pull request or a wait depends on what other clusters have written.
 func (f Facts) mustReadOutcomes() bool {
-	return !f.HasReadOutcomes && f.WantsOthers() && (f.Record.IsOpen() || f.hasOthers() || f.awaitsCluster())
+	return !f.HasReadOutcomes && f.WantsOthers() && (f.Record.IsOpen() || f.hasOthers() || f.awaitsCluster() || f.Record.Wait != nil)
 }
 
 // hasNewOutcomes reports whether the imageupdate controller has yet to see what this check has read.

@@ -126,3 +126,23 @@ func TestTheNamespacesOfOneReleaseShareAnAttempt(t *testing.T) {
 	g.Expect(reserve("c-staging", "c", "4")).NotTo(BeNil())
 	g.Expect(reserve("a-production", "a", "5")).NotTo(BeNil(), "a replacement counts again")
 }
+
+func TestAQueuedUpdatePollsOnlyIfItKnowsOfOtherClusters(t *testing.T) {
+	for name, c := range map[string]struct {
+		change change
+		polls  bool
+	}{
+		"a cluster on its own":   {func(*Facts) {}, false},
+		"a cluster with a name":  {func(f *Facts) { f.Cluster = "production" }, true},
+		"a staging cluster":      {func(f *Facts) { f.Settings.After = &candorv1alpha1.Staging{Clusters: []string{"staging"}} }, true},
+		"an outcome of another":  {func(f *Facts) { f.Record.OtherOutcomes = make([]candorv1alpha1.ClusterOutcome, 1) }, true},
+		"a name without a queue": {func(f *Facts) { f.Cluster, f.Record.Wait = "production", nil }, false},
+	} {
+		f := newFacts("")
+		f.Record.Wait = &candorv1alpha1.PullRequestWait{Reason: candorv1alpha1.WaitBudget}
+		f.Record.NextCheckTime = metav1.NewTime(f.Now.Add(5 * f.PollInterval))
+		c.change(&f)
+
+		NewWithT(t).Expect(!NextPoll(f).IsZero()).To(Equal(c.polls), name)
+	}
+}

@@ -128,6 +128,8 @@ func (f Facts) reportWait() Decision {
 	result := &Result{
 		Reason: candorv1alpha1.ReasonPullRequestLimitReached, Message: f.Wait.Message, Recheck: f.PollInterval, IsProvisional: true, Wait: f.Wait,
 	}
+	result.KeepsSchedule = f.Record.Wait != nil && f.Wait.matches(f.Record.Wait)
+
 	switch f.Wait.Reason {
 	case candorv1alpha1.WaitBudget:
 		result.Recheck = min(max(f.Wait.ResetTime.Sub(f.Now), time.Second), MaxWindow)

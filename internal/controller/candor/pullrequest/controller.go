@@ -86,7 +86,7 @@ type Reconciler struct {
 	lastQueue atomic.Pointer[pullrequest.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
-	// polls has the result of pullrequest.NextPoll for the key of each ImageUpdate that waits for another cluster.
+	// polls has the result of pullrequest.NextPoll for the key of each ImageUpdate that has one.
 	polls sync.Map
 	// woken has the key of each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
 	woken     sync.Map

@@ -381,7 +381,7 @@ func TestAWaitingProposalFindsALaterExternalPullRequest(t *testing.T) {
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "PullRequestLimitReached")
 	f.clock.Step(day)
-	f.Expect(f.countCheck(u, "PullRequestLimitReached")).To(Equal(cost{requests: 2}))
+	f.Expect(f.countCheck(u, "PullRequestLimitReached")).To(Equal(cost{requests: 3}), "the head, the open pull requests and the outcomes")
 	f.openExternal("1.0.5")
 	f.expect(u, day, "PullRequestOpen")
 	f.Expect(u.Status.PullRequest).To(And(HaveField("External", true), HaveField("Wait", BeNil())))

@@ -184,3 +184,41 @@ func TestAnOutcomeThatAnotherClusterHasOverwrittenIsWrittenAgain(t *testing.T) {
 	f.Expect(f.git.Writes()).To(Equal(writes))
 	f.Expect(f.countRequests(u, day)).To(BeZero())
 }
+
+func TestAnUpdateThatWaitsForALimitHearsOfAFailureWithoutAWriteForEachPoll(t *testing.T) {
+	f := newFixture(t)
+	f.running = f.newReconciler()
+	f.running.Cluster = "production"
+	f.setBudget(1, 7*86400)
+	f.expect(f.addUpdate("shop", "db"), 0, "PullRequestOpen")
+	u := f.addUpdate("shop", "web")
+	f.editStatus(u, func() { u.Status.Proposal.Removed.Top[0].Exploited = false })
+	f.expect(u, 0, "PullRequestLimitReached")
+	f.reconcile(u, 0) // each write causes a reconciliation
+
+	writes := 0
+	for range day / poll {
+		version := u.ResourceVersion
+		f.reconcile(u, poll)
+		if u.ResourceVersion != version {
+			writes++
+		}
+	}
+	f.Expect(writes).To(Equal(1), "for the daily search")
+
+	t.Log("an outage of Git changes nothing")
+	version := u.ResourceVersion
+	f.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
+	f.Expect(f.countRequests(u, poll)).To(Equal(1))
+	f.Expect(u.ResourceVersion).To(Equal(version))
+	f.git.Intercept(nil)
+
+	t.Log("staging reports a failure")
+	f.git.Open("staging", "Update staging", map[string]string{"staging.txt": "new"})
+	f.git.Merge(2)
+	f.git.Edit(2, func(p *gitserver.PullRequest) {
+		p.Body = "<!-- candor outcome staging " + rollout.IDOf(u.Status.Proposal) + " Failed 1 " + p.Commit + " -->"
+	})
+	f.reconcile(u, poll)
+	f.Expect(u.Status.PullRequest.OtherOutcomes).To(ConsistOf(HaveField("State", candorv1alpha1.StagingFailed)))
+}
