@@ -26,14 +26,7 @@ type VerdictComment struct {
 
 	// previous is the Hash of the comment that this one corrects. It can be empty.
 	previous string
-	// parts has the comments that versions before 0.10.0 wrote instead of this one.
-	parts []imageComment
 }
-
-// postedComment is the text of a comment that a pull request already has.
-type postedComment string
-
-func (c postedComment) has(text string) bool { return strings.Contains(string(c), text) }
 
 func verdictMarker(hash string) string { return "<!-- candor verdict " + hash + " -->" }
 
@@ -41,19 +34,13 @@ func retractionHash(retracted string) string { return Hash("retracted", retracte
 
 // IsAmong reports whether a pull request already has the comment, from any namespace or cluster. comments starts with the oldest.
 func (v *VerdictComment) IsAmong(comments []string) bool {
-	missing := slices.Clone(v.parts)
-	for _, text := range slices.Backward(comments) {
-		comment := postedComment(text)
-		i := slices.IndexFunc(missing, func(part imageComment) bool { return part.isAboutSameScan(comment) })
+	for _, comment := range slices.Backward(comments) {
+		has := func(hash string) bool { return strings.Contains(comment, verdictMarker(hash)) }
 
 		switch {
-		case comment.has(verdictMarker(v.Hash)):
+		case has(v.Hash):
 			return true
-		case i >= 0 && len(missing) > 1 && missing[i].isStillTrue(comment):
-			missing = slices.Delete(missing, i, i+1)
-		case i >= 0:
-			return missing[i].isStillTrue(comment)
-		case comment.has(verdictMarker(v.previous)), comment.has(verdictMarker(retractionHash(v.Hash))):
+		case has(v.previous), has(retractionHash(v.Hash)):
 			return false // a verdict can return, so an older comment does not count
 		}
 	}
@@ -66,7 +53,7 @@ func CommentFor(f Facts, pull *forge.PullRequest, omitVulnerabilities bool) *Ver
 	j := f.Judge(other.URL)
 	rows := f.listRows(j)
 	v := f.chooseComment(other, rows, omitVulnerabilities)
-	if v == nil || v.Hash == other.CommentHash || f.awaitsMore(j, pull) || f.hasEarlierComments(j, rows, other) {
+	if v == nil || v.Hash == other.CommentHash || f.awaitsMore(j, pull) {
 		return nil
 	}
 
@@ -79,7 +66,6 @@ func CommentFor(f Facts, pull *forge.PullRequest, omitVulnerabilities bool) *Ver
 	}
 	v.Text += verdictMarker(v.Hash)
 	v.previous = other.CommentHash
-	v.parts = f.listParts(rows, omitVulnerabilities)
 	return v
 }
 
@@ -118,7 +104,7 @@ func (f Facts) chooseComment(other *Other, rows []*judgment.Row, omitVulnerabili
 	case rows[0].IsGain() && !imageupdate.IsJudged(rows[0].Update), HasNewJudgments(f.factsOf(rows[0])): // the update to merge instead can still change
 		return nil
 	default:
-		single := f.newImageComment(rows[0], rows[0], omitVulnerabilities)
+		single := f.newImageComment(rows[0], omitVulnerabilities)
 		return &VerdictComment{Text: single.describe() + describeExtent(rows, f.Cluster), Hash: hashReview(rows, single.hash())}
 	}
 }

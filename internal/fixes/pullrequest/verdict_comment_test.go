@@ -4,33 +4,17 @@
 package pullrequest
 
 import (
-	"encoding/json"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
-
-// commentCases has the situations for which testdata/comments-0.8.0.json has that version's comment.
-var commentCases = map[string][]change{
-	"simple":     {withdrawn},
-	"smaller":    {},
-	"additions":  {withdrawn, otherAdds(1)},
-	"trade-off":  {withdrawn, otherAdds(1), otherIs(candorv1alpha1.VerdictTradeOff)},
-	"rejected":   {otherAdds(1), otherIs(candorv1alpha1.VerdictRejected)},
-	"too new":    {tooNew},
-	"beside own": {ownIsOpen},
-	"declined":   {withdrawn, func(f *Facts) { f.Record.DeclinedTags = []string{"1.2.0"} }},
-}
 
 func otherCandidate(f *Facts) *candorv1alpha1.Candidate {
 	return imageupdate.FindVersion(f.Update, "1.2.0")
@@ -92,32 +76,6 @@ func withDB(verdict candorv1alpha1.Verdict) change {
 	}
 }
 
-func readEarlierComments(t *testing.T) (comments map[string]string) {
-	content, err := os.ReadFile("testdata/comments-0.8.0.json")
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	NewWithT(t).Expect(json.Unmarshal(content, &comments)).To(Succeed())
-	return comments
-}
-
-func TestAnUpgradeRepeatsOnlyTheCommentsThatAreNoLongerTrue(t *testing.T) {
-	rolledOut := func(f *Facts) { f.Update.Spec.Image.Tag = "1.0.2" }
-	needsCRDs := func(f *Facts) { f.Update.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "widgets.example.com"} }
-	g, earlier := NewWithT(t), readEarlierComments(t)
-	for name, changes := range commentCases {
-		isRepeated := func(later ...change) bool {
-			return !commentOn(append(changes, later...)...).IsAmong([]string{earlier[name], "A user's reply"})
-		}
-		g.Expect(isRepeated()).To(BeFalse(), name)
-		g.Expect(isRepeated(rolledOut)).To(BeTrue(), name)
-		g.Expect(isRepeated(otherAdds(2))).To(BeTrue(), name)
-	}
-	g.Expect(commentOn(withdrawn, tooNew).IsAmong([]string{earlier["simple"]})).To(BeFalse())
-	longerWait := func(f *Facts) { otherCandidate(f).MinimumAgeTime = metav1.NewTime(f.Now.Add(100 * time.Hour)) }
-	g.Expect(commentOn(longerWait).IsAmong([]string{earlier["too new"]})).To(BeFalse())
-	g.Expect(commentOn(withdrawn, needsCRDs).IsAmong([]string{earlier["simple"]})).To(BeFalse())
-	g.Expect(commentOn(withdrawn).IsAmong([]string{earlier["beside own"]})).To(BeFalse())
-}
-
 func TestACommentOnASimpleUpdateIsShort(t *testing.T) {
 	NewWithT(t).Expect(len(commentOn(withdrawn).Text)).To(BeNumerically("<=", 513))
 }
@@ -168,7 +126,7 @@ func TestACommentOnOtherChangesCorrectsTheAdviceToMergeButRepeatsNoWarning(t *te
 
 	comment := commentOn(withdrawn, grouped)
 	g.Expect(comment.Text).To(And(HavePrefix("**Review all changes"), ContainSubstring("checked only `web 1.2.0`, and only for cluster `east`.")))
-	g.Expect(comment.IsAmong([]string{readEarlierComments(t)["simple"], commentOn(withdrawn).Text})).To(BeFalse())
+	g.Expect(comment.IsAmong([]string{commentOn(withdrawn).Text})).To(BeFalse())
 	g.Expect(commentOn(tooNew, grouped).Hash).To(Equal(commentOn(tooNew).Hash))
 }
 
@@ -176,28 +134,6 @@ func TestOnlyAWarningDoesNotWaitForTheOtherScans(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(commentOn(withDB(""))).To(BeNil())
 	g.Expect(commentOn(withDB(""), otherAdds(1), otherIs(candorv1alpha1.VerdictRejected)).Text).To(ContainSubstring("It awaits its scan."))
-}
-
-// testdata/updates-0.9.0.json has the ImageUpdates that version 0.9.0 stored after its comments on db alone, and on a group with web.
-func TestAnUpgradeCorrectsOnlyTheGroupsThatNeedAPerson(t *testing.T) {
-	g := NewWithT(t)
-	var cases map[string][]*candorv1alpha1.ImageUpdate
-	content, err := os.ReadFile("testdata/updates-0.9.0.json")
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(json.Unmarshal(content, &cases)).To(Succeed())
-
-	corrected := sets.New[string]()
-	for name, updates := range cases {
-		for i, u := range updates {
-			f := Facts{Update: u, Record: recordOf(u), Settings: &imageupdate.Settings{}, Siblings: slices.Concat(updates[:i], updates[i+1:])}
-			f.Now = f.Record.NextCheckTime.Time
-			g.Expect(f.Record.Others[0].CommentHash).NotTo(BeEmpty(), name)
-			if commentOnFirst(f, false) != nil {
-				corrected.Insert(name)
-			}
-		}
-	}
-	g.Expect(sets.List(corrected)).To(ConsistOf("major, group", "declined, group"))
 }
 
 func TestACommentReturnsAfterItsRetraction(t *testing.T) {

@@ -19,23 +19,18 @@ import (
 type imageComment struct {
 	Description
 	row *judgment.Row
-	// cause is the row whose objection the comment states.
-	cause *judgment.Row
 	// alternative is the update that Candor recommends for the image. It is nil if that is this pull request, or if there is none.
 	alternative *alternative
-	// smaller is an earlier version that does as much. It can be nil.
+	// smaller is a lower version that does as much. It can be nil.
 	smaller *candorv1alpha1.Candidate
 }
 
-func (f Facts) newImageComment(row, gravest *judgment.Row, omitVulnerabilities bool) imageComment {
-	e := imageComment{Description: Description{Update: row.Update, OmitVulnerabilities: omitVulnerabilities}, row: row, cause: row}
+func (f Facts) newImageComment(row *judgment.Row, omitVulnerabilities bool) imageComment {
+	e := imageComment{Description: Description{Update: row.Update, OmitVulnerabilities: omitVulnerabilities}, row: row}
 	if !row.IsGain() {
 		return e
 	}
 
-	if gravest.Compare(row) < 0 {
-		e.cause = gravest
-	}
 	f = f.factsOf(row)
 	e.alternative = f.findAlternative(FindOther(f.Record.Others, row.Other.Number), row.Candidate)
 	if e.alternative == nil && !row.IsMajor() {
@@ -64,14 +59,12 @@ func (e imageComment) hash() string {
 		return Hash("pinned", e.row.Other.Version, e.row.Other.Digest)
 	}
 
-	objection := e.cause.Objection
-	if objection == candorv1alpha1.ObjectionDeclined && imageupdate.IsTradeOff(e.cause.Candidate) {
+	objection := e.row.Objection
+	if objection == candorv1alpha1.ObjectionDeclined && imageupdate.IsTradeOff(e.row.Candidate) {
 		objection = candorv1alpha1.ObjectionTradeOff
 	}
-	facts := []any{cmp.Or[any](hashedObjections[objection], objection), e.cause.End.Format(time.DateOnly), e.isDeclined()}
-	if e.namesOtherUpdate() {
-		facts = append(facts, e.cause.Name(), e.cause.Other.Version)
-	}
+	isDeclined := e.row.IsGain() && e.row.IsDeclined()
+	facts := []any{cmp.Or[any](hashedObjections[objection], objection), e.row.End.Format(time.DateOnly), isDeclined}
 	if a := e.alternative; a != nil {
 		facts = append(facts, a.url, a.candidate.Version(), a.needsPerson)
 	}
@@ -79,12 +72,6 @@ func (e imageComment) hash() string {
 	added := ptr.Deref(e.row.Candidate.Added, candorv1alpha1.VulnerabilitySet{})
 	additions := []any{added.Total > 0, added.Exploited, added.BySeverity.Critical, added.BySeverity.High}
 	return Hash(e.row.Other.Version, e.hashScan(), runningVersion(e.row.Update), additions, facts)
-}
-
-func (e imageComment) isDeclined() bool { return e.row.IsGain() && e.row.IsDeclined() }
-
-func (e imageComment) namesOtherUpdate() bool {
-	return e.cause.IsGraverThan(e.row) || e.cause.Name() != e.row.Name()
 }
 
 // hashScan identifies the images and the verdict.
@@ -107,7 +94,7 @@ func hashGroup(rows []*judgment.Row) string {
 	var facts []any
 	for _, r := range rows {
 		if r.Effect != judgment.Allow || rows[0].Effect == judgment.Allow {
-			facts = append(facts, r.Name(), r.Objection, imageComment{row: r, cause: r}.hash())
+			facts = append(facts, r.Name(), r.Objection, imageComment{row: r}.hash())
 		}
 	}
 	return Hash(facts...)

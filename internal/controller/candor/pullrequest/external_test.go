@@ -15,7 +15,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -239,25 +238,6 @@ func TestAClosedPullRequestDeclinesItsVersionUntilItIsReopened(t *testing.T) {
 	f.expect(u, poll, "PullRequestOpen")
 	f.expectStates("open")
 	f.expectComments(1, "removes")
-}
-
-func TestAnUpgradeRepeatsNoComment(t *testing.T) {
-	for _, c := range []candorv1alpha1.Candidate{better("1.0.5", 0), tradeOff("1.0.5", 1), rejected("1.0.5")} {
-		f := newFixture(t)
-		f.openExternal("1.0.5")
-		marker := fmt.Sprintf("<!-- candor scan %s -->", pullrequest.Hash([]string{c.Digest}, c.Verdict)) // as version 0.7.0 wrote them
-		if !c.Verdict.IsGain() {
-			marker = "<!-- candor caveat Rejected -->"
-		}
-		f.git.Edit(1, func(p *gitserver.PullRequest) { p.Comments = []string{"Earlier text\n\n" + marker} })
-		u := f.addWithoutProposal()
-		f.judge(u, c)
-		reason := f.reconcile(u, 0).Reason
-		f.editStatus(u, func() { u.Status.PullRequest.Others, u.Status.PullRequest.Checks = nil, nil })
-		f.expect(u, poll, reason)
-		f.Expect(u.Status.PullRequest.Others).To(ConsistOf(HaveField("CommentHash", Not(BeEmpty()))))
-		f.Expect(f.git.Writes()).To(BeZero())
-	}
 }
 
 func TestLongDescriptionsOnGitLabHideNoMergeRequest(t *testing.T) {
