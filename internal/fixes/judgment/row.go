@@ -218,7 +218,7 @@ func (r *Row) awaitsFirstScan() bool {
 	switch {
 	case r.scan != "", r.IsObsolete():
 		return false
-	case r.Other.Harmful: // version 0.9.0 stored no scan's objection, so its warning stays until the next verdict
+	case r.Other.Harmful: // the warning stays until the next verdict
 		return true
 	default:
 		return isRecent && !hasFailed

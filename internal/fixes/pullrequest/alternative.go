@@ -54,7 +54,7 @@ func (f Facts) hasSoundPullRequest() bool {
 	return f.Record.IsOpen() && !f.isExternal() && isAboutChecks(f.Record.Caveat)
 }
 
-// findSmallerStep returns an earlier version that does as much as c, or nil.
+// findSmallerStep returns a lower version that does as much as c, or nil.
 func (f Facts) findSmallerStep(c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
 	for _, smaller := range listCandidates(f.Update) {
 		isUsable := smaller.Verdict == candorv1alpha1.VerdictBetter && !f.Record.Declines(smaller) && imageupdate.IsSmallerStep(smaller, c)

@@ -173,8 +173,8 @@ func Reserve(
 	return nil
 }
 
-// currentAttempts returns the stored attempts that still count, sorted by time. A fast clock or an earlier version can have stored times far
-// in the future, or too many attempts for one namespace.
+// currentAttempts returns the stored attempts that still count, sorted by time. It limits the attempts of each namespace, and corrects
+// the times that a fast clock has put into the future.
 func currentAttempts(stored []candorv1alpha1.PullRequestAttempt, maxAge time.Duration, now time.Time) []candorv1alpha1.PullRequestAttempt {
 	var current []candorv1alpha1.PullRequestAttempt
 	counts := map[string]int{}

@@ -17,7 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
-// ScanHash changes with the images and vulnerabilities that a description states.
+// ScanHash changes with the images and vulnerabilities that a description states. A new hash revises the description, so each optional
+// fact counts only if c has it.
 func ScanHash(c *candorv1alpha1.Candidate) string {
 	values := []any{Identify(c)}
 	for _, set := range []*candorv1alpha1.VulnerabilitySet{c.Removed, c.Remaining, c.Added} {
@@ -27,10 +28,10 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 		}
 		values = append(values, stated.Total, stated.Exploited, stated.BySeverity, sets.List(ids))
 	}
-	if imageupdate.IsTradeOff(c) || c.AddedSuppressed != nil { // all other hashes stay as version 0.6.0 stored them
+	if imageupdate.IsTradeOff(c) || c.AddedSuppressed != nil {
 		values = append(values, c.Verdict, ptr.Deref(c.AddedSuppressed, candorv1alpha1.VulnerabilitySet{}).Total)
 	}
-	if major := imageupdate.NameMajorChanges(c); major != "" { // a description from before version 0.11.0 lacks that warning
+	if major := imageupdate.NameMajorChanges(c); major != "" {
 		values = append(values, major)
 	}
 	if c.Unconfirmed != nil {

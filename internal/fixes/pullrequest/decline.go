@@ -69,7 +69,7 @@ func withDecline(r Record, d imageupdate.Decline) Record {
 	return r
 }
 
-// ObserveWatched records the link for one of the WatchedTags, which earlier versions did not store. pull can be nil.
+// ObserveWatched records the link for one of the WatchedTags, if the record lacks it. pull can be nil.
 func ObserveWatched(r Record, pull *forge.PullRequest, declined string) Record {
 	switch {
 	case pull == nil, pull.State == forge.Open:

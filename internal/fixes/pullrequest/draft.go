@@ -63,8 +63,8 @@ func additionsMarker(added *candorv1alpha1.VulnerabilitySet, omitSeverities bool
 	return fmt.Sprintf(additionsFormat, added.BySeverity.Critical, added.BySeverity.High, added.Total)
 }
 
-// exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. A
-// description from before version 0.8.0 gets the numbers with its next revision.
+// exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. It
+// is false if the description lacks the numbers.
 func (f Facts) exceedsAcceptedTradeOff() bool {
 	if !f.rule().IsTradeOff() || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
 		return false

@@ -74,7 +74,7 @@ func (f Facts) mustFindPlaces() bool {
 	return canRender && !f.IsObsolete() && slices.ContainsFunc(f.Record.Others, isUnread)
 }
 
-// isUnread reports whether Candor has yet to read the files of a pull request. Versions before 0.11.0 did not read all of them.
+// isUnread reports whether Candor has yet to read the files of a pull request.
 func isUnread(other Other) bool {
 	isRead := other.IsConfirmed() && other.Commit != ""
 	return other.Version != "" && !isRead

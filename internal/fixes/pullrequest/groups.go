@@ -61,12 +61,10 @@ func hashVerdict(u *candorv1alpha1.ImageUpdate, other Other) string {
 	}
 }
 
-// HasNewJudgments reports whether a verdict or a judgment has changed since the last check. Missing judgments are no change, so that
-// an upgrade costs no request.
+// HasNewJudgments reports whether a verdict or a judgment has changed since the last check.
 func HasNewJudgments(f Facts) bool {
 	noted := NoteJudgments(f)
-	hasOtherJudgments := len(f.Record.Judgments) > 0 && !equality.Semantic.DeepEqual(noted.Judgments, f.Record.Judgments)
-	return hasOtherJudgments || !slices.Equal(noted.Others, f.Record.Others)
+	return !equality.Semantic.DeepEqual(noted.Judgments, f.Record.Judgments) || !slices.Equal(noted.Others, f.Record.Others)
 }
 
 // ListUnaware returns the Siblings that an open pull request names, and that have not seen its latest change.

@@ -16,7 +16,7 @@ import (
 type History = []candorv1alpha1.PullRequestEvent
 
 // NoteChange returns the History with an event if a step has given a pull request another state. A state that Candor has not seen begin,
-// as after an upgrade, has no event, because its time would be wrong.
+// as after a restore, has no event, because its time would be wrong.
 func NoteChange(history History, before, after Record, now time.Time) History {
 	isUnchanged := before.State == after.State && before.URL == after.URL
 	_, hasEnded := endings[after.State]

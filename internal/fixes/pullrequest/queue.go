@@ -185,10 +185,8 @@ func (q Queue) canHold(u *candorv1alpha1.ImageUpdate) bool {
 func (q Queue) isWaiting(u *candorv1alpha1.ImageUpdate) bool {
 	record := recordOf(u)
 	switch {
-	case Proposal(u) == nil:
+	case Proposal(u) == nil, record.Wait == nil:
 		return false
-	case record.Wait == nil: // versions before 0.6.0 stored only the condition
-		return !record.IsOpen() && Condition(u).Reason == candorv1alpha1.ReasonPullRequestLimitReached
 	case record.Wait.Reason != candorv1alpha1.WaitScan || !imageupdate.NeedsRecheck(u, q.Now):
 		return true
 	case imageupdate.IsBeingScanned(u):

@@ -130,7 +130,7 @@ func TestTheMostUrgentProposalOpensFirstAcrossRestarts(t *testing.T) {
 func TestWaitingCostsNoRequestAndNoWrite(t *testing.T) {
 	f := newFixture(t)
 	web, db := f.addUpdate("shop", "web"), f.addUpdate("shop", "db")
-	f.editStatus(db, func() { db.Status.Proposal.Removed.Top[0].Exploited = false })
+	f.editStatus(web, func() { web.Status.Proposal.Urgency = candorv1alpha1.Urgency{Count: 1, Severity: "CRITICAL"} })
 	f.Expect(f.expect(db, 0, "PullRequestLimitReached")).To(ContainSubstring("more urgent"))
 	version := db.ResourceVersion
 	f.expect(db, queueRecheck, "PullRequestLimitReached")

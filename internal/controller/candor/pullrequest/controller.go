@@ -218,7 +218,7 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 	if !c.isPeriodic {
 		c.record.BaseCommit = ""
 	} else if !pullrequest.IsDue(c.facts()) {
-		return c.requeue(), c.storeMissingJudgments(ctx)
+		return c.requeue(), nil
 	}
 	c.record.InputsHash = "" // until the result is stored
 
@@ -281,7 +281,7 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
 		})
 	})
-	wasJudged := len(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).Judgments) > 0 // versions before 0.10.0 stored none
+	wasJudged := len(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).Judgments) > 0 // a first judgment is no change
 	hasOtherObjection := wasJudged && reason != pullrequest.EventReason(c.update, result.Reason)
 	isNews := isChanged || hasOtherObjection
 	if err == nil && isNews && result.Reason != candorv1alpha1.ReasonNoProposal {

@@ -132,7 +132,10 @@ func TestARevertDeclinesTheTag(t *testing.T) {
 	f.expect(u, poll, "PullRequestMerged")
 	f.expect(u, poll, "PullRequestMerged")
 	f.Expect(f.countCheck(u, "PullRequestMerged")).To(Equal(cost{requests: 1}))
-	f.editStatus(u, func() { u.Status.PullRequest.NextCheckTime = metav1.Time{} }) // as versions before 0.6.0 stored it
+	f.editStatus(u, func() { // as versions before 0.6.0 stored it
+		u.Status.PullRequest.InputsHash = "earlier"
+		u.Status.PullRequest.NextCheckTime = metav1.Time{}
+	})
 	f.git.Commit("main", files)
 	f.Expect(f.expect(u, day, "PullRequestDeclined")).To(ContainSubstring("user reverted"))
 	f.judge(u, better("1.0.5", 0), better("1.0.6", 0))

@@ -25,9 +25,9 @@ type backlog struct {
 
 func newBacklog(t testing.TB, proposals int) *backlog {
 	f := newFixture(t)
-	f.addUpdate("shop", "web")
+	web := f.addUpdate("shop", "web")
+	f.editStatus(web, func() { web.Status.Proposal.Urgency = candorv1alpha1.Urgency{Count: 1, Severity: "CRITICAL"} })
 	db := f.addUpdate("shop", "db")
-	f.editStatus(db, func() { db.Status.Proposal.Removed.Top[0].Exploited = false })
 	f.expect(db, 0, "PullRequestLimitReached")
 	for i := range proposals - 1 {
 		u := f.addUpdate("shop", fmt.Sprint("db-", i))

@@ -74,13 +74,6 @@ func TestAnUpgradeAdvisesAMergeOnlyAfterItHasStoredAJudgment(t *testing.T) {
 	f.reconcile(u, poll)
 	f.Expect(recorder.Events).To(BeEmpty())
 	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
-
-	t.Log("which needs no request if no check is due")
-	requests := f.git.Requests()
-	f.editStatus(u, func() { u.Status.PullRequest.Judgments = nil })
-	f.reconcile(u, 0)
-	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
-	f.Expect(f.git.Requests()).To(Equal(requests))
 }
 
 func TestAnUpgradeKeepsADeclinedTagBeyondTheRunningImage(t *testing.T) {
