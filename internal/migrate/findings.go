@@ -8,11 +8,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -30,11 +32,11 @@ type Findings struct {
 
 // WithCurrentSpec returns a converted copy of f if f has a deprecated spec, and f otherwise. f may be nil.
 func WithCurrentSpec(f *candorv1alpha1.Finding) *candorv1alpha1.Finding {
-	if f == nil || !f.HasDeprecatedSpec() {
+	if f == nil || !hasDeprecatedSpec(f) {
 		return f
 	}
 	migrated := f.DeepCopy()
-	migrated.MigrateSpec()
+	convertSpec(migrated)
 	verify.SetObserved(migrated, migrated.Spec.Observed)
 	return migrated
 }
@@ -47,7 +49,7 @@ func (m Findings) Get(ctx context.Context, id findings.Identity) (*candorv1alpha
 		return nil, err
 	}
 	legacy, err := get(ctx, m.Client, id.Namespace, id.LegacyFindingName())
-	if legacy == nil || !legacy.HasDeprecatedSpec() {
+	if legacy == nil || !hasDeprecatedSpec(legacy) {
 		return cmp.Or(current, legacy), err
 	}
 	stored, err := get(ctx, m.APIReader, id.Namespace, legacy.Name)
@@ -93,9 +95,9 @@ func (m Findings) ReadReplaced(ctx context.Context, id findings.Identity, revisi
 	if newest == nil {
 		return nil, err
 	}
-	newest.MigrateStatus()
+	convertStatus(newest)
 	for _, f := range former[1:] {
-		f.MigrateStatus()
+		convertStatus(f)
 		if !f.Status.FirstSeenTime.IsZero() && f.Status.FirstSeenTime.Before(&newest.Status.FirstSeenTime) {
 			newest.Status.FirstSeenTime = f.Status.FirstSeenTime
 		}
@@ -140,4 +142,26 @@ func get(ctx context.Context, from client.Reader, namespace, name string) (*cand
 		return nil, client.IgnoreNotFound(err)
 	}
 	return &f, nil
+}
+
+// ImageTags replaces each Finding in list that has a tag such as "nginx:1.27" with a repaired copy. Earlier versions stored such tags.
+func ImageTags(list []*candorv1alpha1.Finding) {
+	for i, f := range list {
+		if slices.ContainsFunc(listImages(f), func(image *candorv1alpha1.Artifact) bool { return trivy.TagOf(*image) != image.Tag }) {
+			list[i] = f.DeepCopy() // the cache shares f
+			for _, image := range listImages(list[i]) {
+				image.Tag = trivy.TagOf(*image)
+			}
+		}
+	}
+}
+
+func listImages(f *candorv1alpha1.Finding) (images []*candorv1alpha1.Artifact) {
+	if e := f.Spec.Evidence; e != nil && e.Artifact.Digest != "" { // otherwise, the name of the ImageUpdate depends on the tag
+		images = append(images, &e.Artifact)
+	}
+	for i := range f.Spec.Tracking.Rollbacks {
+		images = append(images, &f.Spec.Tracking.Rollbacks[i].From)
+	}
+	return images
 }

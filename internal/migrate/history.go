@@ -21,7 +21,7 @@ import (
 // is announced and no deadline moves. stored must have all its top entries.
 func History(stored *candorv1alpha1.Finding, s history.Scan, policies []candorv1alpha1.SignalPolicy, now time.Time) *candorv1alpha1.History {
 	f := WithCurrentSpec(stored.DeepCopy())
-	f.MigrateStatus()
+	convertStatus(f)
 	startTime := cmp.Or(f.Status.FirstSeenTime, metav1.NewTime(now.Truncate(time.Second)))
 	hasEnded := verify.HasEnded(f.Spec.Observed)
 	items := s.Items()

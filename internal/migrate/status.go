@@ -11,16 +11,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/notify"
 )
 
 // FindingStatus converts f's status in place. A new Finding continues the status of those that it replaces, so that the problem is not
 // announced or explained again and its deadline does not move. The boolean is false while f waits for the conversion of its spec.
 func FindingStatus(ctx context.Context, cached client.Reader, f *candorv1alpha1.Finding) (bool, error) {
-	if f.HasDeprecatedSpec() && findings.IsManaged(f) {
+	if hasDeprecatedSpec(f) && findings.IsManaged(f) {
 		return false, nil
 	}
-	notify.MigrateFindingStatus(f)
+	convertStatus(f)
 	if f.Status.VerificationOutcome != "" {
 		return true, nil
 	}
@@ -42,7 +41,7 @@ func continueStatus(f, former *candorv1alpha1.Finding) {
 	if former == nil || former.Status.VerificationOutcome == "" {
 		return
 	}
-	notify.MigrateFindingStatus(former)
+	convertStatus(former)
 	if f.Status.VerificationOutcome == "" {
 		f.Status = former.Status
 		f.Status.VerificationOutcome, f.Status.PreviousOutcome = candorv1alpha1.OutcomeReplaced, ""

@@ -150,8 +150,7 @@ func isUnconfirmedRemoval(f *candorv1alpha1.Finding, item history.Item) bool {
 	return f.Spec.Tracking.UnconfirmedRemoval && item.Outcome == candorv1alpha1.OutcomeStale
 }
 
-// removalOf returns NewsUnconfirmed for an unconfirmed removal, which counts as a Resolved event. Earlier versions left such a Finding
-// stale, so the removal can be months old, and is then no news.
+// removalOf returns NewsUnconfirmed for an unconfirmed removal, which counts as a Resolved event. An old removal is no news.
 func (c comparison) removalOf(item history.Item) sinkformat.NewsChange {
 	isNews := c.notified.isBeforeClosing(c.finding, item) && c.viewer.isRecent(item)
 	if isNews && c.subscribesTo(candorv1alpha1.EventResolved) {

@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,7 +35,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 	for i := range p.Status.Sinks {
 		if p.Status.Sinks[i].Name == sink {
 			status := p.Status.Sinks[i].DeepCopy()
-			migrateSinkStatus(p, status)
+			convertDeprecated(p, status)
 			return *status
 		}
 	}
@@ -152,5 +153,23 @@ func NotifyingCondition(sinks []candorv1alpha1.SinkStatus) metav1.Condition {
 	}
 	return metav1.Condition{
 		Type: candorv1alpha1.ConditionNotifying, Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonDelivering, Message: "All sinks are ready.",
+	}
+}
+
+// convertDeprecated moves the deprecated fields of a sink's status, so that the sink receives no second summary or budget notification.
+func convertDeprecated(p *candorv1alpha1.SignalPolicy, status *candorv1alpha1.SinkStatus) {
+	old := status.DeprecatedSinkStatus
+	status.DeprecatedSinkStatus = candorv1alpha1.DeprecatedSinkStatus{}
+	if old.SummarisedAt == nil {
+		return
+	}
+
+	// summarisedAt is the time up to which the summary stands for all Findings. recipientAt subtracts a quietPeriod to get that time.
+	status.SummaryTime = metav1.NewTime(old.SummarisedAt.Add(quietPeriod))
+	status.LastDigestTime = *cmp.Or(old.LastDigest, old.SummarisedAt)
+	// An exhaustion that began before the upgrade counts as announced.
+	c := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
+	if c != nil && c.Status == metav1.ConditionTrue {
+		status.BudgetExhaustedTime = c.LastTransitionTime
 	}
 }

@@ -185,7 +185,7 @@ func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageU
 	switch {
 	case j.IsWarning() && !j.AwaitsJudgment():
 		// Candor warns against merging the other tool's pull request, so it offers its own version. A pull request that is only not judged
-		// yet, as after an upgrade, stays the offer, because the sink would otherwise receive both versions.
+		// yet stays the offer, because the sink would otherwise receive both versions.
 		return u
 	case u.Status.Offer() != nil && isNotified(u, u.Status.Offer(), r.Updates, r.key):
 		return u

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 )
 
-// This file is the only code that reads this group's deprecated spec fields. Packages notify, report and others convert the remaining
-// stored state. If a setting has a value under both names, the more restrictive value wins.
+// This file is the only code that reads this group's deprecated spec fields. Package migrate converts the remaining stored state.
+// If a setting has a value under both names, the more restrictive value wins.
 
 // deprecations collects one admission warning for each deprecated name.
 type deprecations []string
@@ -170,82 +170,4 @@ func (s *Suppression) TranslateDeprecated() []string {
 		s.Spec.Category, s.Spec.State = cmp.Or(s.Spec.Category, s.Spec.State), ""
 	}
 	return found
-}
-
-var deprecatedObservations = map[Outcome]Outcome{
-	"Present": OutcomeStillPresent, "Cleared": OutcomeResolved, "OwnerGone": OutcomeWorkloadGone, "Missing": OutcomeStale, "Excluded": OutcomeOutOfPolicy,
-}
-
-// HasDeprecatedSpec reports whether f needs MigrateSpec.
-func (f *Finding) HasDeprecatedSpec() bool { return deprecatedObservations[f.Spec.Observed] != "" }
-
-// MigrateSpec moves the deprecated fields in f's spec and metadata to their current names. The fingerprint does not change.
-func (f *Finding) MigrateSpec() {
-	if !f.HasDeprecatedSpec() {
-		return
-	}
-	f.Spec.Observed = deprecatedObservations[f.Spec.Observed]
-	const deprecatedSignalTime = "candor.dev/signalled-at"
-	if at, isSet := f.Annotations[deprecatedSignalTime]; isSet {
-		f.Annotations[AnnotationSignalTime] = cmp.Or(f.Annotations[AnnotationSignalTime], at)
-		delete(f.Annotations, deprecatedSignalTime)
-	}
-	e := f.Spec.Evidence
-	if e == nil {
-		return
-	}
-	e.Suppressed, e.SuppressedBy, e.UnsuppressedSeverity, e.DeprecatedEvidence = e.Muted, e.MutedBy, e.WorstUnmuted, DeprecatedEvidence{}
-	for i := range e.Top {
-		entry := &e.Top[i]
-		entry.InstalledVersion, entry.FixedVersion, entry.DeprecatedEntry = entry.Installed, entry.Fixed, DeprecatedEntry{}
-	}
-}
-
-// UndeliveredEvent is the oldest event that a sink has not received.
-// +kubebuilder:object:generate=false
-type UndeliveredEvent struct {
-	// Type is empty if the sink has received all events.
-	Type EventType `json:"-"`
-	// PreviousSeverity is set for an escalation.
-	PreviousSeverity Severity `json:"-"`
-}
-
-// MigrateStatus moves the deprecated fields in f's status to their current names, and reports whether there were any. The caller must
-// derive notifiedStates from the returned map, whose keys have the form POLICY/SINK.
-func (f *Finding) MigrateStatus() (map[string]UndeliveredEvent, bool) {
-	s, old := &f.Status, f.Status.DeprecatedFindingStatus
-	if old.FirstSeen == nil {
-		return nil, false
-	}
-	s.DeprecatedFindingStatus = DeprecatedFindingStatus{}
-	s.FirstSeenTime, s.LastChangeTime = *old.FirstSeen, *cmp.Or(old.Since, old.FirstSeen)
-	s.PreviousOutcome, s.Severity = old.FormerOutcome, cmp.Or(old.ShownSeverity, f.Spec.Severity)
-	meta.RemoveStatusCondition(&s.Conditions, "Enriched")
-	if c := meta.FindStatusCondition(s.Conditions, ConditionSuppressed); c != nil && c.Reason == "Muted" {
-		c.Reason = ReasonSuppressed
-	}
-	sinks := map[string]UndeliveredEvent{}
-	for _, n := range old.Notified {
-		undelivered := sinks[n.Sink]
-		if n.State == "Pending" && undelivered.Type == "" {
-			undelivered = UndeliveredEvent{n.Event, n.Before}
-		}
-		sinks[n.Sink] = undelivered
-		if n.At.After(s.LastChangeTime.Time) {
-			s.LastChangeTime = n.At
-		}
-	}
-	return sinks, true
-}
-
-// Migrate moves the deprecated fields in s to their current names, and reports whether there were any. Afterwards, SummaryTime is the
-// first-seen time of the last Finding in the summary, which is earlier than the time when the summary was sent.
-func (s *SinkStatus) Migrate() bool {
-	old := s.DeprecatedSinkStatus
-	s.DeprecatedSinkStatus = DeprecatedSinkStatus{}
-	if old.SummarisedAt == nil {
-		return false
-	}
-	s.SummaryTime, s.LastDigestTime = *old.SummarisedAt, *cmp.Or(old.LastDigest, old.SummarisedAt)
-	return true
 }
