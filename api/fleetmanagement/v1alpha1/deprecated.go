@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 )
 
-// This file is the only code that reads this group's deprecated spec fields. Package pipelines converts other stored state. Each
+// This file is the only code that reads this group's deprecated spec fields. Package migrate converts other stored state. Each
 // TranslateDeprecated method rewrites an object in memory and returns one warning for each deprecated name in the spec. The methods are
 // idempotent. If both names of a field are set, the more restrictive value applies. Never write a translated spec to the API server.
 

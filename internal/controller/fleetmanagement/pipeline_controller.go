@@ -36,6 +36,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/validation"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/internal/migrate/fleetmigrate"
 )
 
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;patch
@@ -311,7 +312,7 @@ func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alph
 	ctx, stack := s.API.Bind(ctx)
 	if s.API.IsPreviousStackID(p.Status.Stack) {
 		p.Status.Stack = stack
-		pipelines.UpgradeStatus(p, s.effectiveName(p))
+		fleetmigrate.PipelineStatus(p, s.effectiveName(p))
 	}
 	if p.Status.AdoptionBlockedGeneration != p.Generation {
 		p.Status.AdoptionBlockedGeneration = 0

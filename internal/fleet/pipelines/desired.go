@@ -51,10 +51,10 @@ func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipel
 }
 
 // Hash returns the hexadecimal SHA-256 hash of a pipeline. Pipelines that differ only in formatting or metadata have the same hash.
-func Hash(p fleetclient.Pipeline) string { return hashWithContents(p, normalizeContents(p)) }
+func Hash(p fleetclient.Pipeline) string { return HashWithContents(p, normalizeContents(p)) }
 
-// hashWithContents hashes p with the given normalized contents. The result is stored in status.syncedHash, so it must never change.
-func hashWithContents(p fleetclient.Pipeline, contents string) string {
+// HashWithContents hashes p with the given normalized contents. The result is stored in status.syncedHash, so it must never change.
+func HashWithContents(p fleetclient.Pipeline, contents string) string {
 	// The error is ignored because marshaling strings and booleans cannot fail.
 	text, _ := json.Marshal(struct {
 		Name, Contents string

@@ -21,6 +21,9 @@ const (
 	// keyAdopted marks a pipeline that predates its owning Pipeline. The Pipeline's status.adopted field records the same information, but
 	// backups usually do not include the status.
 	keyAdopted = "k8s.adopted"
+	// Candor only removes these keys.
+	keyUID      = "k8s.uid"
+	keySpecHash = "k8s.spec-hash"
 
 	managedBy = "candor"
 	adopted   = "true"
@@ -78,7 +81,7 @@ func withOwner(p fleetclient.Pipeline, owner Owner, existedBefore bool) fleetcli
 // WithoutOwner returns a copy of p with the ownership metadata removed. Other metadata is kept.
 func WithoutOwner(p fleetclient.Pipeline) fleetclient.Pipeline {
 	p.Metadata = maps.Clone(p.Metadata)
-	for _, key := range []string{keyManagedBy, keyCluster, keyNamespace, keyName, keyAdopted, previousKeyUID, previousKeyHash} {
+	for _, key := range []string{keyManagedBy, keyCluster, keyNamespace, keyName, keyAdopted, keyUID, keySpecHash} {
 		delete(p.Metadata, key)
 	}
 	return p

@@ -7,35 +7,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
-
-func TestAnUpgradeKeepsAnAppliedSpecApplied(t *testing.T) {
-	p := newInput(nil, withSource("Git", "repo")).Pipeline
-	mirrored := Desired(p, "metrics")
-	mirrored.Source = nil
-	for name, applied := range map[string]fleetclient.Pipeline{
-		"the spec":        Desired(p, "metrics"),
-		"a mirror":        mirrored,
-		"an earlier name": Desired(p, "old"),
-	} {
-		p.Status = fleetmanagementv1alpha1.PipelineStatus{SyncedName: "old", SyncedHash: hashWithContents(applied, "example {}")}
-		UpgradeStatus(p, "metrics")
-		NewWithT(t).Expect(p.Status).To(Equal(fleetmanagementv1alpha1.PipelineStatus{SyncedName: "old", SyncedHash: Hash(applied)}), name)
-	}
-}
-
-func TestAnUpgradeKeepsAPendingEditAndRecordsTheSyncedGeneration(t *testing.T) {
-	g := NewWithT(t)
-	p := newInput(nil, withOutdatedSpec("1")).Pipeline
-	p.Status.Conditions = []metav1.Condition{{Type: fleetmanagementv1alpha1.ConditionSynced, ObservedGeneration: 1}}
-	UpgradeStatus(p, "metrics")
-	g.Expect(p.Status.SyncedHash).To(Equal("another"))
-	g.Expect(p.Status.AdoptionBlockedGeneration).To(BeEquivalentTo(1))
-}
 
 func TestAnEarlierVersionsDefaultOverwritesNoForeignPipeline(t *testing.T) {
 	different := fakeLive{livePipeline("7", "metrics", changeContents)}

@@ -5,45 +5,10 @@ package pipelines
 
 import (
 	"strings"
-	"unicode"
-
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
-
-// Earlier versions added these keys to a pipeline's ownership metadata.
-const (
-	previousKeyUID  = "k8s.uid"
-	previousKeyHash = "k8s.spec-hash"
-)
-
-// UpgradeStatus converts a status that was stored by a version with the previous stack identifier. Without the conversion, an unchanged
-// spec would look like an edit, and Candor would overwrite changes that the drift policy keeps. The name must be p's EffectiveName.
-func UpgradeStatus(p *fleetmanagementv1alpha1.Pipeline, name string) {
-	mirrored := Desired(p, name)
-	mirrored.Source = nil
-	for _, applied := range []fleetclient.Pipeline{Desired(p, name), mirrored, Desired(p, p.Status.SyncedName)} {
-		if p.Status.SyncedHash == previousHash(applied) {
-			p.Status.SyncedHash = Hash(applied)
-			break
-		}
-	}
-	// Those versions stored IfUnmanaged by default, and it did not allow overwriting. Even a synced pipeline can be replaced later.
-	if synced := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced); synced != nil {
-		p.Status.AdoptionBlockedGeneration = synced.ObservedGeneration
-	}
-}
-
-// previousHash returns the status.syncedHash that earlier versions stored for p. Those versions ignored only trailing whitespace.
-func previousHash(p fleetclient.Pipeline) string {
-	lines := strings.Split(p.Contents, "\n")
-	for i, line := range lines {
-		lines[i] = strings.TrimRightFunc(line, unicode.IsSpace)
-	}
-	return hashWithContents(p, strings.TrimRight(strings.Join(lines, "\n"), "\n"))
-}
 
 // blockAdoption replaces d with a Wait decision if d would overwrite a pipeline that in.Pipeline has not applied before, and
 // status.adoptionBlockedGeneration forbids that.
@@ -68,7 +33,7 @@ func (in Input) isAdoptionBlocked() bool {
 }
 
 // correctsRecreated reports whether live is an unmanaged replacement for in.Pipeline's own pipeline, and the drift policy is Correct.
-// Earlier versions also overwrote such a pipeline.
+// Overwriting it corrects drift, and needs no adoption.
 func (in Input) correctsRecreated(live fleetclient.Pipeline) bool {
 	_, isOwned := OwnerOf(live)
 	return !isOwned && in.Pipeline.Status.ID != "" && in.Pipeline.Status.SyncedName == live.Name &&
