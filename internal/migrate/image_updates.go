@@ -4,7 +4,7 @@
 package migrate
 
 import (
-	"regexp"
+	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -15,16 +15,13 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// Earlier versions stored decisions only in these parts of a candidate's message. Never change them.
-const (
-	storedNoReport        = "The scanner wrote no complete report about "
-	storedNoRunningReport = "The scanner wrote no complete report about the running image."
-	storedEndOfLife       = "which has reached its end of life, so the scanner may have no advisories for it."
-	storedNotCompared     = "Not compared: "
-)
-
-// storedVeto matches the message of a candidate that was rejected for one addition, before there were trade-offs.
-var storedVeto = regexp.MustCompile(`^(?:\S+ ){1,3}adds \S+ \(`)
+// ImageUpdateSpec returns a stored spec whose urgency needs another assessment if it lacks the hash of its exploits, as before 0.10.0.
+func ImageUpdateSpec(stored candorv1alpha1.ImageUpdateSpec) candorv1alpha1.ImageUpdateSpec {
+	if stored.Urgency.Exploited && stored.Urgency.ExploitsHash == "" {
+		stored.UrgencyHash = ""
+	}
+	return stored
+}
 
 // ImageUpdateStatus sets the typed fields of a status that an earlier version has stored, and removes the verdicts that today's
 // rules may contradict. It changes no other status.
@@ -43,18 +40,42 @@ func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 		check.ChartState = chartStateOf(status)
 	}
 	for i, c := range status.Candidates {
-		hasCounts := c.Removed != nil && c.Added != nil
-		if c.Verdict == candorv1alpha1.VerdictRejected && hasCounts && storedVeto.MatchString(c.Message) {
-			status.Candidates[i] = imageupdate.Reweigh(c)
-		}
-		if imageupdate.MayBeLopsided(c) {
-			status.Candidates[i] = imageupdate.WithoutVerdict(c)
+		if mayBeLopsided(c) {
+			status.Candidates[i] = imageupdate.WithoutInspection(c)
 		}
 	}
 	markSkippedMinors(status.Candidates)
 	// An open pull request stays open until the new verdict, but is not ready to merge.
-	if status.Proposal != nil && imageupdate.MayBeLopsided(*status.Proposal) {
+	if status.Proposal != nil && mayBeLopsided(*status.Proposal) {
 		status.Proposal = nil
+	}
+}
+
+// mayBeLopsided reports whether a version before 0.8.0 has found c Better, although it may add more HIGH or CRITICAL vulnerabilities than
+// it removes. The stored counts lack the unselected removals, and the policy's rating of unrated entries.
+func mayBeLopsided(c candorv1alpha1.Candidate) bool {
+	isEarlier := c.RemovedHashes == "" && c.BuildDates == nil
+	if !isEarlier || c.Verdict != candorv1alpha1.VerdictBetter || c.Removed == nil || c.Added == nil {
+		return false
+	}
+
+	out, in := c.Removed.BySeverity, c.Added.BySeverity
+	mayRemoveCritical := out.Critical+out.Unknown > 0 // otherwise, a severe addition was never Better
+	return mayRemoveCritical && in.Critical+in.High+in.Unknown > out.Critical+out.High
+}
+
+// Scans makes the scans of versions before 0.8.0 due again. Those versions read no build dates, and had other rules for additions and
+// platforms. The offer stays meanwhile, as during any other scan.
+func Scans(status *candorv1alpha1.ImageUpdateStatus) {
+	if scan := status.Scan; scan != nil && scan.Job != "" && len(scan.Jobs) == 0 { // one Job has all images, and is only deleted
+		scan.Jobs = []string{scan.Job}
+		scan.EndTime = cmp.Or(scan.EndTime, scan.StartTime)
+	}
+
+	for i, c := range status.Candidates {
+		if isJudged := c.Removed != nil || c.MissingPlatforms != ""; isJudged && c.BuildDates == nil {
+			status.Candidates[i] = imageupdate.WithoutInspection(c)
+		}
 	}
 }
 
@@ -140,19 +161,12 @@ func convertCheck(check *candorv1alpha1.RegistryCheck, conditions []metav1.Condi
 	}
 }
 
+// convertCandidate handles the decisions that were stored only in the message.
 func convertCandidate(c *candorv1alpha1.Candidate) {
-	if _, images, isLimited := strings.Cut(c.Message, storedNotCompared); isLimited && c.Chart != nil {
+	if _, images, isLimited := strings.Cut(c.Message, "Not compared: "); isLimited && c.Chart != nil {
 		c.Chart.NotCompared = strings.TrimSuffix(images, ".")
 	}
-	switch {
-	case c.Verdict != candorv1alpha1.VerdictUnknown:
-	case strings.HasPrefix(c.Message, storedNoRunningReport):
-		c.Reason = candorv1alpha1.UnknownRunningScanFailed
-	case strings.HasPrefix(c.Message, storedNoReport):
-		c.Reason = candorv1alpha1.UnknownScanFailed
-	case strings.Contains(c.Message, storedEndOfLife):
-		c.Reason = candorv1alpha1.UnknownEndOfLife
-	default:
-		c.Reason = candorv1alpha1.UnknownNotComparable
+	if c.Verdict == candorv1alpha1.VerdictUnknown { // another scan gives it a reason
+		*c = imageupdate.WithoutVerdict(*c)
 	}
 }

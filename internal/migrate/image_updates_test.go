@@ -33,8 +33,8 @@ func TestAStoredImageUpdateGetsItsTypedFieldsOnce(t *testing.T) {
 		g.Expect(stored[name].RegistryCheck).To(And(HaveField("Kind", kind), HaveField("InputsHash", MatchRegexp(`^[0-9a-f]{16}$`))), name)
 	}
 	g.Expect(stored["web"].Candidates).To(ConsistOf(HaveField("Reason", BeEmpty())))
-	g.Expect(stored["legacy"].Candidates).To(ConsistOf(HaveField("Reason", candorv1alpha1.UnknownEndOfLife)))
-	g.Expect(stored["static"].Candidates).To(ConsistOf(HaveField("Reason", candorv1alpha1.UnknownNotComparable)))
+	g.Expect(stored["legacy"].Candidates).To(ConsistOf(HaveField("Verdict", BeEmpty())))
+	g.Expect(stored["static"].Candidates).To(ConsistOf(HaveField("Verdict", BeEmpty())))
 
 	chart := stored["store"]
 	g.Expect(chart.RegistryCheck).To(And(HaveField("ReleaseHash", "394ad7273727553b"), HaveField("RevisionHash", "8d466a3888d1dc46")))
@@ -47,20 +47,6 @@ func TestAStoredImageUpdateGetsItsTypedFieldsOnce(t *testing.T) {
 	g.Expect(chart).To(Equal(converted))
 }
 
-func TestAStoredMessageNamesTheScanThatFailed(t *testing.T) {
-	g := NewWithT(t)
-	for message, reason := range map[string]candorv1alpha1.VerdictReason{
-		"The scanner wrote no complete report about 1.0.1.":                             candorv1alpha1.UnknownScanFailed,
-		"The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.": candorv1alpha1.UnknownScanFailed,
-		"The scanner wrote no complete report about the running image.":                 candorv1alpha1.UnknownRunningScanFailed,
-	} {
-		status := readStored(g)["static"]
-		status.Candidates[0].Message = message
-		ImageUpdateStatus(status)
-		g.Expect(status.Candidates[0].Reason).To(Equal(reason), message)
-	}
-}
-
 func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
 	for reason, want := range map[string]string{"VersionsListed": "Reproduced", "ChartNotReproduced": "Reproduced", "ChartUnauthorized": "Unconfirmed"} {
 		check := &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart}
@@ -69,33 +55,14 @@ func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
 	}
 }
 
-func TestAStoredRejectionIsWeighedOnceWithoutAScan(t *testing.T) {
-	high := func(n int32) *candorv1alpha1.VulnerabilitySet {
-		return &candorv1alpha1.VulnerabilitySet{
-			Total: n, BySeverity: candorv1alpha1.SeverityCounts{High: n}, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-1", Severity: "HIGH"}},
-		}
-	}
-	for _, message := range []string{"2.1 adds CVE-1 (HIGH).", "worker 2.1 adds CVE-1 (HIGH).", "Chart version 2.1 adds CVE-1 (HIGH) to worker 7."} {
-		for removed, want := range map[int32]candorv1alpha1.Verdict{2: "Rejected", 3: "TradeOff"} {
-			g, status := NewWithT(t), &candorv1alpha1.ImageUpdateStatus{
-				RegistryCheck: &candorv1alpha1.RegistryCheck{Kind: "Tags"},
-				Candidates:    []candorv1alpha1.Candidate{{Tag: "2.1", Verdict: "Rejected", Message: message, Removed: high(removed), Added: high(1)}},
-			}
-			ImageUpdateStatus(status)
-			g.Expect(status.Candidates[0]).To(And(HaveField("Verdict", want), HaveField("Message", MatchRegexp("removes .*, but adds CVE-1"))))
-			g.Expect(storedVeto.MatchString(status.Candidates[0].Message)).To(BeFalse())
-		}
-	}
-}
-
 // The imageupdate package of each commit has computed the name, spec, verdicts and hashes in its file. Never update the files.
-func TestAStoredImageUpdateIsNotScannedAgain(t *testing.T) {
-	for _, commit := range []string{"452cc63e", "efe0f71a", "eab1ddab"} {
-		t.Run(commit, func(t *testing.T) { expectNoScan(NewWithT(t), "testdata/imageupdate-"+commit+".json") })
+func TestAStoredImageUpdateIsScannedAgainOnlyIfItLacksBuildDates(t *testing.T) {
+	for commit, isDue := range map[string]bool{"452cc63e": true, "efe0f71a": true, "eab1ddab": false} {
+		t.Run(commit, func(t *testing.T) { expectScan(NewWithT(t), "testdata/imageupdate-"+commit+".json", isDue) })
 	}
 }
 
-func expectNoScan(g *WithT, file string) {
+func expectScan(g *WithT, file string, isDue bool) {
 	data, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	var stored struct {
@@ -118,9 +85,18 @@ func expectNoScan(g *WithT, file string) {
 	u.Spec = inventory.Specs()[u.Name]
 	g.Expect(u.Spec.Containers).To(ConsistOf(HaveField("Name", u.Status.Origin.Name)))
 
+	proposal := u.Status.Proposal.DeepCopy()
 	ImageUpdateStatus(&u.Status)
+	Scans(&u.Status)
+	g.Expect(u.Status.Proposal).To(Equal(proposal))
 	g.Expect(imageupdate.IsScanCurrent(u)).To(BeTrue())
 	plan := imageupdate.PlanScan(u, nil, u.Status.Scan.EndTime.Add(time.Hour))
+	if isDue {
+		g.Expect(plan.Due).NotTo(BeEmpty())
+		g.Expect(plan.Candidates).To(HaveEach(HaveField("Verdict", BeEmpty())))
+		return
+	}
+
 	g.Expect(plan.Due).To(BeEmpty())
 	g.Expect(plan.Candidates).To(HaveExactElements(HaveField("Verdict", candorv1alpha1.VerdictTradeOff),
 		HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Verdict", candorv1alpha1.VerdictBetter)))
@@ -128,6 +104,38 @@ func expectNoScan(g *WithT, file string) {
 		g.Expect(imageupdate.Outlook{}.AdditionsHash(c, nil)).To(Equal(c.AdditionsHash))
 	}
 	g.Expect(imageupdate.ChooseFor(u, nil)).To(Equal(u.Status.Proposal))
+}
+
+func TestARejectionForPlatformsIsCheckedAgainIfItLacksBuildDates(t *testing.T) {
+	earlier := candorv1alpha1.Candidate{Tag: "2.1", Verdict: candorv1alpha1.VerdictRejected, MissingPlatforms: "linux/mips64le"}
+	current := earlier
+	current.BuildDates = &candorv1alpha1.BuildDates{}
+	status := candorv1alpha1.ImageUpdateStatus{Candidates: []candorv1alpha1.Candidate{earlier, current}}
+
+	Scans(&status)
+	NewWithT(t).Expect(status.Candidates).To(HaveExactElements(candorv1alpha1.Candidate{Tag: "2.1"}, current))
+}
+
+func TestAScanWithOneJobForAllImagesEndsAndKeepsItsJobForDeletion(t *testing.T) {
+	g, start := NewWithT(t), metav1.NewTime(time.Unix(1e9, 0))
+	combined := candorv1alpha1.ImageUpdateStatus{Scan: &candorv1alpha1.CandidateScan{Job: "all", StartTime: start}}
+	current := candorv1alpha1.ImageUpdateStatus{Scan: &candorv1alpha1.CandidateScan{Job: "a", Jobs: []string{"a", "b"}, StartTime: start}}
+
+	Scans(&combined)
+	Scans(&current)
+	g.Expect(combined.Scan).To(And(HaveField("Jobs", ConsistOf("all")), HaveField("EndTime", start)))
+	g.Expect(current.Scan).To(And(HaveField("Jobs", HaveLen(2)), HaveField("EndTime", BeZero())))
+}
+
+func TestAnUrgencyWithoutTheHashOfItsExploitsIsAssessedAgain(t *testing.T) {
+	for urgency, want := range map[candorv1alpha1.Urgency]string{
+		{Exploited: true}:                    "",
+		{Exploited: true, ExploitsHash: "a"}: "stored",
+		{}:                                   "stored",
+	} {
+		spec := ImageUpdateSpec(candorv1alpha1.ImageUpdateSpec{Urgency: urgency, UrgencyHash: "stored"})
+		NewWithT(t).Expect(spec.UrgencyHash).To(Equal(want), "%+v", urgency)
+	}
 }
 
 func TestOnlyTheFailuresOfAnImageThatHadStartedStay(t *testing.T) {

@@ -54,6 +54,4 @@
 //     of any other offer after [RenewalAge].
 //   - The origin is the Flux or Argo CD resource that deploys the workloads. The owner is a resource from which an operator creates them.
 //   - The needs of an image are the package upgrades that a rebuild must include.
-//
-// Several functions keep results that earlier versions of Candor have stored, so that an upgrade causes no scan, message or pull request.
 package imageupdate

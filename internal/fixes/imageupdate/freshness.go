@@ -136,7 +136,7 @@ func IsRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {
 
 // ageOf returns the age of a candidate's verdict. status.scan must be set.
 func ageOf(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) time.Duration {
-	if c.ScanTime.IsZero() { // earlier versions stored no time
+	if c.ScanTime.IsZero() { // a verdict that needed no scan has no time
 		return now.Sub(u.Status.Scan.StartTime.Time)
 	}
 	return now.Sub(c.ScanTime.Time)

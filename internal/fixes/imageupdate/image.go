@@ -18,7 +18,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
 // maxContainers is the maximum length of an ImageUpdate's spec.containers.
@@ -78,10 +77,8 @@ func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1
 	for i, f := range group[:min(len(group), maxContainers)] {
 		source, evidence := f.Spec.Source, f.Spec.Evidence
 		// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
-		// TagOf repairs a tag such as "nginx:1.27", which an earlier version can have stored.
-		if tag := trivy.TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
+		if i == 0 || countParts(evidence.Artifact.Tag) > countParts(spec.Image.Tag) {
 			spec.Image = evidence.Artifact
-			spec.Image.Tag = tag
 		}
 		spec.Containers = append(spec.Containers,
 			candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})

@@ -25,7 +25,7 @@ func TestFindingsShareTheImageUpdateForTheirDigest(t *testing.T) {
 	first, suppressed := finding("a", "latest", "sha256:1", "StillPresent"), finding("d", "1.0.0", "sha256:2", "StillPresent")
 	suppressed.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
 	specs := specsWithoutOrigins(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{
-		first, finding("b", "app:1.27.1", "sha256:1", "Stale"), finding("c", "1.27", "sha256:1", "StillPresent"),
+		first, finding("b", "1.27.1", "sha256:1", "Stale"), finding("c", "1.27", "sha256:1", "StillPresent"),
 		suppressed, finding("e", "1.0.1", "sha256:3", "Resolved"),
 	})
 	name := Name(first.Spec.Evidence.Artifact)

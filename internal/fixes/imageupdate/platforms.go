@@ -57,12 +57,10 @@ func (p Platforms) Check(c candorv1alpha1.Candidate, images []ImagePlatforms) ca
 // IsChecked reports whether Check has seen c with the same list of platforms.
 func (p Platforms) IsChecked(c candorv1alpha1.Candidate) bool { return c.PlatformsHash == Hash(p...) }
 
-// Expire removes the verdicts that were reached for other platforms. Earlier versions stored no hash and required all platforms, so only
-// their rejections can be wrong.
+// Expire removes the verdicts that were reached for other platforms.
 func (p Platforms) Expire(candidates []candorv1alpha1.Candidate) {
 	for i, c := range candidates {
-		dependsOnList := c.PlatformsHash != "" || c.MissingPlatforms != ""
-		if dependsOnList && !p.IsChecked(c) {
+		if c.PlatformsHash != "" && !p.IsChecked(c) {
 			candidates[i] = WithoutVerdict(c)
 		}
 	}

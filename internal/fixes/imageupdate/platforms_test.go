@@ -38,7 +38,7 @@ func TestOnlyThePlatformsOfTheNodesAreRequired(t *testing.T) {
 func TestAVerdictForOtherPlatformsExpires(t *testing.T) {
 	nodes, better := Platforms{"linux/amd64"}, candorv1alpha1.Candidate{Verdict: candorv1alpha1.VerdictBetter}
 	candidates := []candorv1alpha1.Candidate{
-		{Verdict: candorv1alpha1.VerdictRejected, MissingPlatforms: "linux/mips64le"},
+		Platforms{"linux/mips64le"}.Check(better, []ImagePlatforms{{Running: sets.New("linux/mips64le")}}),
 		Platforms{"linux/arm64"}.Check(better, nil),
 		better,
 		nodes.Check(better, []ImagePlatforms{{Running: sets.New("linux/amd64")}}),

@@ -16,7 +16,7 @@ import (
 )
 
 // A candidate's removedHashes is hashesPrefix, followed by one hash of hashLength characters for each ID. The prefix distinguishes an
-// empty set from a verdict of an earlier version.
+// empty set from a missing one.
 const (
 	hashesPrefix = "1:"
 	hashLength   = 8
@@ -28,8 +28,8 @@ const (
 // to decide whether an update fixes a given vulnerability.
 type Removals struct{ hashes sets.Set[string] }
 
-// RemovalsOf returns the removals of a Better or TradeOff candidate. The boolean is false if the candidate does not store them, because an
-// earlier version has judged it, or because they are too many. Has is then false for every ID, even for one that c removes.
+// RemovalsOf returns the removals of a Better or TradeOff candidate. The boolean is false if the candidate does not store them, for example
+// because they are too many. Has is then false for every ID, even for one that c removes.
 func RemovalsOf(c *candorv1alpha1.Candidate) (Removals, bool) {
 	encoded, isStored := strings.CutPrefix(c.RemovedHashes, hashesPrefix)
 	r := Removals{sets.New[string]()}

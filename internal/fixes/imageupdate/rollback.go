@@ -11,7 +11,6 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
 // Git has too many ways to go back for Candor to recognize them all, so package decide detects a rollback in the cluster. The Finding
@@ -29,7 +28,6 @@ func listRollbacks(running candorv1alpha1.Artifact, group []*candorv1alpha1.Find
 	var all []candorv1alpha1.WorkloadRollback
 	for _, f := range group {
 		for _, r := range f.Spec.Tracking.Rollbacks {
-			r.From.Tag = trivy.TagOf(r.From) // an earlier version can have stored "nginx:1.27" as the tag
 			if isSameRepository(r.From, running) && !IsNewerTag(running.Tag, r.From.Tag) {
 				all = append(all, candorv1alpha1.WorkloadRollback{Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Rollback: r})
 			}

@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
-// defaultProvider is the meaning of an unset spec.provider. It is never stored, so that the hashes of earlier versions remain valid.
+// defaultProvider is the meaning of an unset spec.provider. It is never stored, because it would change the hashes of scans.
 const defaultProvider = "trivy"
 
 // ProviderOf returns the provider that has reported u's image, and that scans its candidates.

@@ -60,7 +60,7 @@ func (v version) series(repository string) []int {
 // omitted. The newest patch of the running minor version comes first, then that of the next one, and then the other tags from newest to
 // oldest. The last release of the second newest minor version moves up into the first MaxTags, so that patches cannot displace it.
 //
-// The search reorders the result with KeepEarlierChoice and PreferPatches, moves the pinned tag to the front, and keeps MaxTags
+// The search reorders the result with PreferPatches, moves the pinned tag to the front, and keeps MaxTags
 // candidates. Their order guides PlanScan and breaks ties, except that ChooseFor prefers the nearest of equally good minor versions.
 // Package chartupdate selects the versions of a chart.
 func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
@@ -104,23 +104,6 @@ func sortNearestMinorFirst(u *candorv1alpha1.ImageUpdate) []candorv1alpha1.Candi
 // MoveToFront returns versions with the given one first, if it is among them.
 func MoveToFront(versions []string, first string) []string {
 	return KeepWithin(versions, 1, func(version string) bool { return version == first })
-}
-
-// KeepEarlierChoice reorders the result of NewerTags. Versions before 0.11.0 preferred the newest minor version to the next one. Such an
-// offer keeps its place until there is a newer release, so that an upgrade announces no second proposal for the image.
-func KeepEarlierChoice(u *candorv1alpha1.ImageUpdate, tags []string) []string {
-	isMinor := func(tag string) bool { return distanceOf(u, tag) == UpdateMinor }
-	chosen := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return isMinor(c.Tag) })
-	if chosen < 0 || !IsSame(&u.Status.Candidates[chosen], u.Status.Offer()) {
-		return tags
-	}
-
-	next := slices.IndexFunc(tags, isMinor)
-	offered := slices.Index(tags, u.Status.Offer().Tag)
-	if offered != next+1 || !IsNewerTag(tags[offered], tags[next]) { // the offer is no longer the newest release
-		return tags
-	}
-	return slices.Concat(tags[:next], []string{tags[offered], tags[next]}, tags[offered+1:])
 }
 
 // LaterTags returns releases beyond the scope, for the advice: the nearest one, the newest one of the running major version, and the

@@ -63,18 +63,3 @@ func TestATagWithACommitBeforeItsNumbersIsABuild(t *testing.T) {
 		NewWithT(t).Expect(NamesOneBuild(runningTag(tag).Spec.Image)).To(BeTrue(), tag)
 	}
 }
-
-func TestAProposalFromBeforeTheNextMinorVersionCameFirstKeepsItsPlace(t *testing.T) {
-	for name, test := range map[string]struct{ stored, offer, found, want string }{
-		"chosen before the next minor version": {"1.0.1 1.4.0 1.1.0", "1.4.0", "1.0.1 1.1.0 1.4.0 1.3.0", "1.0.1 1.4.0 1.1.0 1.3.0"},
-		"no longer the newest":                 {"1.4.0", "1.4.0", "1.1.0 1.5.0 1.4.0", "1.1.0 1.5.0 1.4.0"},
-		"chosen after the next minor version":  {"1.1.0 1.4.0", "1.4.0", "1.1.1 1.4.0", "1.1.1 1.4.0"},
-		"followed by a patch":                  {"1.1.0", "1.1.0", "1.1.1 1.1.0", "1.1.1 1.1.0"},
-		"a patch":                              {"1.0.1", "1.0.1", "1.0.1", "1.0.1"},
-		"no longer in the scope":               {"1.4.0", "1.4.0", "1.0.1", "1.0.1"},
-	} {
-		u := runningTag("1.0.0", strings.Fields(test.stored)...)
-		u.Status.Proposal = FindVersion(u, test.offer)
-		NewWithT(t).Expect(strings.Join(KeepEarlierChoice(u, strings.Fields(test.found)), " ")).To(Equal(test.want), name)
-	}
-}

@@ -23,11 +23,7 @@ func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 		return ScanUrgency(u)
 	}
 	proposed := groupOf(u, p.Urgency)
-	if proposed.Entries == 0 && p.Removed != nil { // earlier versions stored no urgency
-		for _, v := range p.Removed.Top {
-			proposed.Add(urgency.Entry{IsExploited: v.Exploited, IsFixable: true, Rank: findings.RankOf(v.Severity)})
-		}
-	}
+
 	// Deadlines pass and scores rise without another scan, so the offer's stored urgency can be too low. If the offer still removes all
 	// that has a fix, the image's current urgency applies where it is higher. Compare is negative if scan is more urgent.
 	if scan := ScanUrgency(u); p.RemovesAllFixable && !IsBeingScanned(u) && hasSameFixes(u) && scan.Compare(proposed) < 0 {

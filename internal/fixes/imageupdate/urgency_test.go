@@ -50,8 +50,6 @@ func TestAProposalIsAsUrgentAsTheEntriesThatItRemoves(t *testing.T) {
 	u.Status.Proposal = new(b.Judge(candorv1alpha1.Candidate{}, newReport("alpine", "KEV1/HIGH/curl")))
 	want := urgency.Group{Worst: urgency.Entry{IsFixable: true, Rank: findings.Critical}, Entries: 1}
 	g.Expect(UrgencyOf(u)).To(Equal(want))
-	u.Status.Proposal.Urgency = candorv1alpha1.Urgency{}
-	g.Expect(UrgencyOf(u)).To(Equal(want), "as earlier versions stored it")
 }
 
 func TestAProposalThatRemovesAllFixesBecomesAsUrgentAsItsImage(t *testing.T) {

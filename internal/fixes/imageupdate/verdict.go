@@ -166,18 +166,6 @@ func countSevere(set *candorv1alpha1.VulnerabilitySet) int32 {
 	return set.BySeverity.Critical + set.BySeverity.High
 }
 
-// MayBeLopsided reports whether a version before 0.8.0 has found c Better, although it may add more HIGH or CRITICAL vulnerabilities than it
-// removes. Only another scan can decide that: the stored counts lack the unselected removals, and the policy's rating of unrated entries.
-func MayBeLopsided(c candorv1alpha1.Candidate) bool {
-	// Versions before 0.8.0 stored neither of these fields.
-	isEarlier := c.RemovedHashes == "" && c.BuildDates == nil
-	if !isEarlier || c.Verdict != candorv1alpha1.VerdictBetter || c.Removed == nil || c.Added == nil {
-		return false
-	}
-	mayRemoveCritical := c.Removed.BySeverity.Critical+c.Removed.BySeverity.Unknown > 0 // otherwise, a severe addition was never Better
-	return mayRemoveCritical && countSevere(c.Added)+c.Added.BySeverity.Unknown > countSevere(c.Removed)
-}
-
 // isClearGain reports whether a candidate that adds a serious vulnerability is still worth a person's decision.
 func isClearGain(removed, added *candorv1alpha1.VulnerabilitySet) bool {
 	out, in := removed.BySeverity, added.BySeverity
@@ -195,18 +183,6 @@ func isClearGain(removed, added *candorv1alpha1.VulnerabilitySet) bool {
 	default:
 		return out.Low >= minGain*in.Low
 	}
-}
-
-// Reweigh returns a candidate that a version without trade-offs has rejected for an addition, with the verdict that its stored counts
-// support. They do not show how the policy rates a vulnerability without a severity, so an added one counts as CRITICAL.
-func Reweigh(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
-	added := *c.Added
-	added.BySeverity.Critical += added.BySeverity.Unknown
-	if isClearGain(c.Removed, &added) {
-		c.Verdict = candorv1alpha1.VerdictTradeOff
-	}
-	c.Message = describeGain(&c)
-	return c
 }
 
 // WithoutVerdict returns c as it was before its scan.

@@ -209,11 +209,6 @@ func TestABetterCandidateAddsNoMoreSevereVulnerabilitiesThanItRemoves(t *testing
 		g := NewWithT(t)
 		c := judgeIDs(reportWith(test.before), reportWith(test.after), policy.Filter{UnknownRank: findings.RankOf(test.unrated)})
 		g.Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
-		g.Expect(MayBeLopsided(c)).To(BeFalse(), "%+v", test)
-
-		c.Verdict, c.RemovedHashes = candorv1alpha1.VerdictBetter, "" // as version 0.7.0 has judged it
-		isInDoubt := test.want != "Better" || strings.Contains(test.before+test.after, "UNKNOWN")
-		g.Expect(MayBeLopsided(c)).To(Equal(isInDoubt), "%+v", test)
 	}
 }
 
@@ -239,25 +234,12 @@ func TestAReleaseGetsCreditOnlyForItsOwnImage(t *testing.T) {
 	}
 }
 
-func TestOnlyAnEarlierVersionsDoubtfulGainIsScannedAgain(t *testing.T) {
-	const removes, adds = "removed: {bySeverity: {critical: 1}}, ", "added: {bySeverity: {high: 2}}, "
-	checkCandidates(t, MayBeLopsided, []example{
-		{true, removes + adds + "verdict: Better"},
-		{false, removes + adds + "verdict: Better, buildDates: {}"},
-		{false, removes + adds + "verdict: TradeOff"},
-		{false, removes + "added: {bySeverity: {high: 1}}, verdict: Better"},
-		{false, adds + "removed: {bySeverity: {high: 1}}, verdict: Better"},
-		{false, removes + "verdict: Better"},
-		{false, adds + "verdict: Better"},
-	})
-}
-
-func TestAStoredRejectionBecomesATradeOffAtThreeToOne(t *testing.T) {
+func TestAGainIsClearAtThreeToOne(t *testing.T) {
 	for _, severity := range []string{"critical", "high", "medium", "low"} {
-		const counts = "verdict: Rejected, removed: {bySeverity: {%[1]s: %[2]d}}, added: {bySeverity: {%[1]s: 1}}"
-		checkCandidates(t, func(c candorv1alpha1.Candidate) candorv1alpha1.Verdict { return Reweigh(c).Verdict }, []example{
-			{"TradeOff", fmt.Sprintf(counts, severity, 3)},
-			{"Rejected", fmt.Sprintf(counts, severity, 2)},
+		const counts = "removed: {bySeverity: {%[1]s: %[2]d}}, added: {bySeverity: {%[1]s: 1}}"
+		checkCandidates(t, func(c candorv1alpha1.Candidate) bool { return isClearGain(c.Removed, c.Added) }, []example{
+			{true, fmt.Sprintf(counts, severity, 3)},
+			{false, fmt.Sprintf(counts, severity, 2)},
 		})
 	}
 }

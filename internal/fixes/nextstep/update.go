@@ -25,7 +25,7 @@ type Update struct {
 
 	// target is the Candidate, or the newer build or release that the advice names. It can be nil.
 	target *candorv1alpha1.Candidate
-	// removals has all IDs that the target removes, if hasRemovals is true. Versions before 0.8.0 did not store them.
+	// removals has all IDs that the target removes, if hasRemovals is true.
 	removals    imageupdate.Removals
 	hasRemovals bool
 	// removed and remaining hold the history.Key of each ID that the target lists.

@@ -74,21 +74,12 @@ func IsWaiting(u *candorv1alpha1.ImageUpdate) bool {
 	return isLimited || imageupdate.IsBeingScanned(u)
 }
 
-// HasCombinedJob reports whether a scan has all images in one Job, as those of earlier versions do.
-func HasCombinedJob(scan *candorv1alpha1.CandidateScan) bool {
-	return scan.Job != "" && len(scan.Jobs) == 0
-}
-
 // JobsOf returns the Jobs of the most recent scan that have not been deleted.
 func JobsOf(u *candorv1alpha1.ImageUpdate) []string {
-	switch scan := u.Status.Scan; {
-	case scan == nil || scan.Job == "":
+	if u.Status.Scan == nil || u.Status.Scan.Job == "" {
 		return nil
-	case HasCombinedJob(scan):
-		return []string{scan.Job}
-	default:
-		return scan.Jobs
 	}
+	return u.Status.Scan.Jobs
 }
 
 // JobNamespace returns the namespace of the most recent scan's Jobs.

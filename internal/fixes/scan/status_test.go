@@ -60,9 +60,9 @@ func TestOnlyAScanThatWaitsForReportsHoldsASlot(t *testing.T) {
 		"null":                   {nil, false},
 		"{}":                     {nil, false},
 		"{requests: [a]}":        {nil, true},
-		"{job: a}":               {[]string{"a"}, true},
+		"{job: a, jobs: [a]}":    {[]string{"a"}, true},
 		"{job: a, jobs: [a, b]}": {[]string{"a", "b"}, true},
-		"{job: a, endTime: '2030-01-01T00:00:00Z'}": {[]string{"a"}, false},
+		"{job: a, jobs: [a], endTime: '2030-01-01T00:00:00Z'}": {[]string{"a"}, false},
 	} {
 		u := newUpdate("status: {scan: " + scan + "}")
 		NewWithT(t).Expect(JobsOf(u)).To(Equal(want.jobs), scan)

@@ -63,7 +63,7 @@ var _ = Describe("The age of a candidate", Label("scenario"), func() {
 		t.finish(ctx, image, "1.0.1")
 	})
 
-	It("is read for the verdicts of version 0.7.0, which are not scanned again", func(ctx SpecContext) {
+	It("is read for the verdicts of version 0.7.0", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
 		image := t.pushBuilt("1.0.0", 60*day, "CVE-2099-1")
@@ -72,7 +72,6 @@ var _ = Describe("The age of a candidate", Label("scenario"), func() {
 		t.run(ctx, "web", image)
 		u := t.finish(ctx, image, "1.0.1")
 		Expect(u.Status.Candidates[0]).To(And(HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Removed", BeNil())))
-		jobs := t.countWrites("jobs")
 
 		running.Stop()
 		running = nil
@@ -84,8 +83,8 @@ var _ = Describe("The age of a candidate", Label("scenario"), func() {
 		u.Status.Candidates, u.Status.Proposal = []candorv1alpha1.Candidate{mistyped, better}, &mistyped
 		Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
 		restart(ctx, nil)
-		t.finish(ctx, image, "1.0.1")
-		Expect(t.countWrites("jobs")).To(Equal(jobs))
+		u = t.finish(ctx, image, "1.0.1")
+		Expect(u.Status.Candidates[0]).To(And(HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Removed", BeNil())))
 	})
 
 	It("closes a pull request while its tag refers to a new image", Label("scenario"), func(ctx SpecContext) {

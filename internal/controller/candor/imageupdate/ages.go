@@ -6,7 +6,6 @@ package imageupdate
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,31 +26,6 @@ func (r *Reconciler) recordSighting(ctx context.Context, p *progress, earlier []
 		sighting.Others = list.Items
 	}
 	sighting.Record(p.u)
-	return nil
-}
-
-// dateEarlierOffer reads the build dates of an offer that a version before 0.8.0 has judged. The offer stays while the registry cannot be
-// read.
-func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
-	u := p.u
-	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
-		return c.Verdict.IsGain() && c.BuildDates == nil && imageupdate.IsSame(&c, u.Status.Offer())
-	})
-	if i < 0 || imageupdate.IsScanRunning(u) {
-		return nil
-	}
-	if _, isDelayed := r.inspector.findObstacle(u, p.settings); isDelayed {
-		p.recheck = blockedRecheck
-		return nil
-	}
-	if err := r.inspector.inspect(ctx, u, p.settings, []int{i}, scan.ContainersFor(u, []int{i})); err != nil {
-		result, err := r.inspector.recordObstacle(u, p.settings, err)
-		p.recheck = result.PollAfter
-		return err
-	}
-	if imageupdate.IsFarOlder(u.Status.Candidates[i]) { // the scans of the others can take long
-		u.Status.SetOffer(nil)
-	}
 	return nil
 }
 

@@ -32,6 +32,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch;create;patch;delete
@@ -69,7 +70,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		current := &existing.Items[i]
 		spec, isNeeded := desired[current.Name]
 		if isNeeded {
-			errs = append(errs, r.assess(ctx, request.Namespace, &spec, current.Spec))
+			errs = append(errs, r.assess(ctx, request.Namespace, &spec, migrate.ImageUpdateSpec(current.Spec)))
 		} else { // the policy stays, so that an open pull request can be closed
 			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy, ClusterPolicy: current.Spec.ClusterPolicy}
 			spec.Provider = current.Spec.Provider
@@ -103,6 +104,7 @@ func (r *InventoryReconciler) buildSpecs(
 		return nil, client.IgnoreNotFound(err) // the namespace was deleted, or its creation will cause another reconciliation
 	}
 	findings, err := cache.ListFindings(ctx, r.Client, namespace)
+	migrate.ImageTags(findings)
 	originOf := func(workload candorv1alpha1.WorkloadReference) string { return origins.find(ctx, workload) }
 	return imageupdate.Inventory{Settings: settings, Findings: findings, Existing: existing, OriginOf: originOf}.Specs(), err
 }
@@ -113,8 +115,7 @@ func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec
 	if spec.EntriesHash == stored.EntriesHash {
 		spec.FixableHash = stored.FixableHash
 	}
-	lacksExploits := stored.Urgency.Exploited && stored.Urgency.ExploitsHash == "" // stored by a version before 0.10.0
-	if spec.UrgencyHash == stored.UrgencyHash && !lacksExploits {
+	if spec.UrgencyHash == stored.UrgencyHash {
 		return nil
 	}
 	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: *spec}

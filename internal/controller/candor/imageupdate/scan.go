@@ -175,10 +175,6 @@ func (s *scans) resume(
 ) (lifecycle.SyncResult, bool, error) {
 	s.slots.leave(u) // the cache now counts the scan
 	now := s.clock.Now()
-	if scan.HasCombinedJob(u.Status.Scan) {
-		u.Status.Scan.EndTime = metav1.NewTime(now)
-		return scanning("Candor is replacing a scan that an earlier version started.", time.Second), false, nil
-	}
 
 	scanner := s.scanners.of(u.Status.Scan.Provider)
 	state, err := scanner.read(ctx, u)

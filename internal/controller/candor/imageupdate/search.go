@@ -58,7 +58,7 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 func retryInspections(candidates []candorv1alpha1.Candidate, isRequested bool) {
 	for i, c := range candidates {
 		switch {
-		case isRequested && c.MissingPlatforms != "": // up to 0.9.0, a missing image counted as one without platforms
+		case isRequested && c.MissingPlatforms != "": // a user can have the platforms read again
 			candidates[i] = imageupdate.WithoutInspection(c)
 		case c.Chart != nil, c.AdviceOnly: // the search for tags has decided this for its own candidates
 			candidates[i] = imageupdate.RetryIfUnavailable(c)

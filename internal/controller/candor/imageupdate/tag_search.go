@@ -135,7 +135,7 @@ func findNewerTags(
 		return search{}, err
 	}
 	image, scope := u.Spec.Image, settings.Scope
-	newer := imageupdate.PreferPatches(u, imageupdate.KeepEarlierChoice(u, imageupdate.NewerTags(image, tags, scope)))
+	newer := imageupdate.PreferPatches(u, imageupdate.NewerTags(image, tags, scope))
 	summary := fmt.Sprintf("The registry has %s of the tag %s.", imageupdate.DescribeNewer(len(newer), scope), image.Tag)
 	hasNewer := len(newer) > 0
 	var details string
