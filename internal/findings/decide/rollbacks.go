@@ -75,7 +75,7 @@ func (s *step) trackImages(next *candorv1alpha1.Finding) {
 	case isImplied:
 		tracking.Images = nil
 	case tracking.Images == nil && IsUnchanged(s.current, next):
-		// The first list is not worth a write of its own, which every Finding from an earlier version would need.
+		// The first list is not worth a write of its own.
 	default:
 		tracking.Images = images
 	}

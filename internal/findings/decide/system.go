@@ -52,7 +52,7 @@ func (s *step) trackSystem(next *candorv1alpha1.Finding, v verdict) {
 	switch {
 	case system == tracking.System:
 	case tracking.System.Family == "" && !isRollingOut && IsUnchanged(s.current, next):
-		// Until a rollout begins, the first value is not worth a write of its own, which every Finding from an earlier version would need.
+		// Until a rollout begins, the first value is not worth a write of its own.
 	case tracking.System.Family != "" && v.closeAs == nil:
 		// The IDs from the recorded system stay open.
 	default:

@@ -200,8 +200,8 @@ func useUTC(d *candorv1alpha1.EntryDates) {
 	}
 }
 
-// rewind opens an ID that was closed after a time. If the history lacks the ID's state at that time, because an earlier version wrote it or
-// it has reached a limit, rewind also undoes the latest fix and the latest change of suppression.
+// rewind opens an ID that was closed after a time. If the history lacks the ID's state at that time, for example because it has
+// reached a limit, rewind also undoes the latest fix and the latest change of suppression.
 func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates {
 	if d.ClosedTime.After(at) {
 		d.Outcome, d.ClosedTime, d.FixedBy = "", metav1.Time{}, ""

@@ -136,11 +136,6 @@ func (w Window) Count(records []*Record, state State) Tally {
 	return w.count(records, true, state)[state]
 }
 
-// CountOccurrences is like Count without the distinct IDs, which take most of the time.
-func (w Window) CountOccurrences(records []*Record, state State) Tally {
-	return w.count(records, false, state)[state]
-}
-
 // Totals has a Tally for each State. Open includes Exploited, Overdue and LastKnown.
 type Totals struct{ Open, Exploited, Overdue, LastKnown, Suppressed, New, Fixed Tally }
 

@@ -91,7 +91,7 @@ func isUpdateOf(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) bool {
 	return hasContainer && u.Namespace == f.Namespace
 }
 
-// listPullRequests returns u's history, and the states that it lacks: the declines that u has inherited, and those from before an upgrade.
+// listPullRequests returns u's history, and the states that it lacks, such as the declines that u has inherited.
 func listPullRequests(u *candorv1alpha1.ImageUpdate) []happening {
 	events := slices.Clone(u.Status.PullRequestHistory)
 	addUndated := func(state candorv1alpha1.PullRequestState, url, version string) {

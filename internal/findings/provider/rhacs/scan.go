@@ -150,7 +150,7 @@ func mustKeepName(record map[string]any, r findings.ScanRequest) bool {
 	if r.IsStoredByName || repositoryOf(record) == "" {
 		return false
 	}
-	hasLostTag := r.IsRunning && !isOtherRepository(record, r) && tagOf(record) == "" // Candor 0.7.0 sent no tag
+	hasLostTag := r.IsRunning && !isOtherRepository(record, r) && tagOf(record) == "" // the scan restores it
 	return !hasLostTag
 }
 

@@ -84,8 +84,7 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 }
 
 // TagOf returns the tag of an image as Trivy Operator has reported it. For a pinned image on Docker Hub, the scanner writes the name into
-// the tag: "nginx:1.27" for nginx:1.27@sha256:..., and "nginx" for nginx@sha256:.... Reports are read with TagOf, so only the images that
-// earlier versions have stored need it.
+// the tag: "nginx:1.27" for nginx:1.27@sha256:..., and "nginx" for nginx@sha256:....
 func TagOf(image candorv1alpha1.Artifact) string {
 	name, tag, _ := imagename.Split(image.Tag)
 	isOfficialName := imagename.IsDockerHub(image.Registry) && image.Repository == "library/"+name
