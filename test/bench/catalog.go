@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -115,7 +116,7 @@ func (b *bench) scanCandidates(ctx context.Context, scanned sets.Set[string]) (b
 	}
 
 	for namespace := range scanned {
-		if err := b.registry.ScanJobs(ctx, b.cluster.Client, namespace); err != nil {
+		if err := jobscanner.Scan(ctx, b.cluster.Client, b.registry, namespace); err != nil {
 			return false, err
 		}
 

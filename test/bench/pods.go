@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/support/builder"
 )
 
@@ -57,7 +58,7 @@ func (b *bench) hasFix(i int) bool { return b.areFixesDeployed && i%workloadsPer
 func (b *bench) deployFixes(ctx context.Context) error {
 	err := wait.PollUntilContextTimeout(ctx, time.Second, catalogTimeout, true, func(ctx context.Context) (bool, error) {
 		for i := range b.size.namespaces {
-			if err := b.registry.ScanJobs(ctx, b.cluster.Client, b.namespace(i)); err != nil {
+			if err := jobscanner.Scan(ctx, b.cluster.Client, b.registry, b.namespace(i)); err != nil {
 				return false, err
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 )
 
 // patched lists the repositories of the services that have a newer tag, and therefore get a pull request.
@@ -47,7 +48,7 @@ func (d *demo) proposeUpdates(ctx context.Context, namespaces []string) error {
 		var updates candorv1alpha1.ImageUpdateList
 		err := d.cluster.Client.List(ctx, &updates)
 		for _, namespace := range namespaces {
-			err = errors.Join(err, d.registry.ScanJobs(ctx, d.cluster.Client, namespace))
+			err = errors.Join(err, jobscanner.Scan(ctx, d.cluster.Client, d.registry, namespace))
 		}
 		open := slices.DeleteFunc(updates.Items, func(u candorv1alpha1.ImageUpdate) bool {
 			return !slices.Contains(namespaces, u.Namespace) || u.Status.State != candorv1alpha1.UpdatePullRequestOpen

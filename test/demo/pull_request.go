@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/support/builder"
 )
 
@@ -61,7 +62,7 @@ func (d *demo) showCandidates(ctx context.Context) error {
 
 // runScanJobs scans the candidates of both environments.
 func (d *demo) runScanJobs(ctx context.Context) error {
-	return errors.Join(d.registry.ScanJobs(ctx, d.cluster.Client, team), d.registry.ScanJobs(ctx, d.cluster.Client, production))
+	return errors.Join(jobscanner.Scan(ctx, d.cluster.Client, d.registry, team), jobscanner.Scan(ctx, d.cluster.Client, d.registry, production))
 }
 
 // getUpdate returns the ImageUpdate of the image that w runs. It is empty if Candor has not created it yet.

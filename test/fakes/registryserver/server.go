@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package registryserver runs an image registry, and stands in for the scanner that scans its images.
+// Package registryserver runs an image registry, and returns a scanner's reports about its images.
 package registryserver
 
 import (
@@ -76,8 +76,6 @@ type Server struct {
 	intercept      func(http.ResponseWriter, *http.Request) bool
 	images         map[string]Image
 	tags           map[string][]string
-	// scannedJobs has the UIDs of the Jobs that have a report, so that polling ScanJobs costs one request.
-	scannedJobs sync.Map
 }
 
 // Start starts a registry on a loopback address.

@@ -26,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/test/docs"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/support/builder"
@@ -166,7 +167,7 @@ func (m *move) awaitPullRequest(ctx context.Context, workload, reason string) *c
 	GinkgoHelper()
 	var u candorv1alpha1.ImageUpdate
 	awaitSuccess(time.Minute, func(g Gomega) {
-		g.Expect(m.registry.ScanJobs(ctx, cluster.Client, m.name)).To(Succeed())
+		g.Expect(jobscanner.Scan(ctx, cluster.Client, m.registry, m.name)).To(Succeed())
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: m.name, Name: imageupdate.Name(m.images[workload])}, &u)).To(Succeed())
 		g.Expect(u.Status.Conditions).To(ContainElement(HaveField("Reason", reason)))
 	})

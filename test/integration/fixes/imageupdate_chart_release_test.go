@@ -135,7 +135,7 @@ func (t *store) waitUntil(ctx context.Context, image candorv1alpha1.Artifact, st
 	var u *candorv1alpha1.ImageUpdate
 	awaitSuccess(step, func(g Gomega) {
 		u = &candorv1alpha1.ImageUpdate{}
-		g.Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		g.Expect(t.scanJobs(ctx)).To(Succeed())
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		g.Expect(u).To(matcher)
 	})

@@ -66,7 +66,7 @@ func (p platform) waitIn(ctx context.Context, t team, image candorv1alpha1.Artif
 	var u *candorv1alpha1.ImageUpdate
 	awaitSuccess(10*time.Second, func(g Gomega) {
 		u = &candorv1alpha1.ImageUpdate{}
-		g.Expect(p.registry.ScanJobs(ctx, cluster.Client, p.name)).To(Succeed())
+		g.Expect(p.scanJobs(ctx)).To(Succeed())
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		g.Expect(u.Status.Conditions).To(ContainElement(And(HaveField("Type", candorv1alpha1.ConditionReady), HaveField("Reason", reason))))
 	})
@@ -115,7 +115,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		for _, t := range members[1:] {
 			t.waitFor(ctx, image, candorv1alpha1.ReasonScanning, 0)
 		}
-		Expect(p.registry.ScanJobs(ctx, cluster.Client, p.name)).To(Succeed())
+		Expect(p.scanJobs(ctx)).To(Succeed())
 		for _, t := range members {
 			u := p.waitIn(ctx, t, image, candorv1alpha1.ReasonProposed)
 			Expect(u.Spec).To(And(HaveField("Policy", ""), HaveField("ClusterPolicy", p.policy.Name)))

@@ -47,7 +47,7 @@ var _ = Describe("The origin of an ImageUpdate", Label("scenario"), func() {
 			for _, job := range t.jobs(ctx) {
 				scanned.Insert(job.Name)
 			}
-			g.Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+			g.Expect(t.scanJobs(ctx)).To(Succeed())
 			g.Expect(updates.Items).To(ConsistOf(proposeFor("cart"), proposeFor("search")))
 		})
 		Expect(len(scanned)).To(BeNumerically("<=", 2))

@@ -36,6 +36,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/inspect/plugin"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
@@ -189,11 +190,15 @@ func (t team) waitFor(ctx context.Context, image candorv1alpha1.Artifact, reason
 	awaitSuccess(step, func(g Gomega) {
 		u = &candorv1alpha1.ImageUpdate{}
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
-		g.Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		g.Expect(t.scanJobs(ctx)).To(Succeed())
 		ready = meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
 		g.Expect(ready).To(HaveField("Reason", reason))
 	})
 	return u, ready.Message
+}
+
+func (t team) scanJobs(ctx context.Context) error {
+	return jobscanner.Scan(ctx, cluster.Client, t.registry, t.name)
 }
 
 func (t team) jobs(ctx context.Context) []batchv1.Job {
@@ -425,7 +430,7 @@ var _ = Describe("An ImageUpdate", func() {
 			await(0, hasWritten.Load).Should(BeTrue())
 			running.Stop()
 			running, u = nil, &candorv1alpha1.ImageUpdate{}
-			Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+			Expect(t.scanJobs(ctx)).To(Succeed())
 			Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		}
 		Expect(created.Load()).To(BeEquivalentTo(2))

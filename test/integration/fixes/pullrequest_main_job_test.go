@@ -111,7 +111,7 @@ func (t team) readUpdate(ctx context.Context, image candorv1alpha1.Artifact) can
 // awaitUpdate plays the scanner and lets time pass, until the status of the image's ImageUpdate matches.
 func (p platform) awaitUpdate(ctx context.Context, t team, image candorv1alpha1.Artifact) AsyncAssertion {
 	return await(maxScanStep, func() candorv1alpha1.ImageUpdateStatus {
-		Expect(p.registry.ScanJobs(ctx, cluster.Client, p.name)).To(Succeed())
+		Expect(p.scanJobs(ctx)).To(Succeed())
 		return t.readUpdate(ctx, image)
 	})
 }

@@ -257,7 +257,7 @@ func (w *weeks) scan(ctx context.Context) {
 			w.builds[digest].scanned, w.builds[digest].scannedIDs = clock.Now(), slices.Clone(w.builds[digest].ids)
 		}
 	}
-	Expect(w.registry.ScanJobs(ctx, cluster.Client, w.name)).To(Succeed())
+	Expect(w.scanJobs(ctx)).To(Succeed())
 }
 
 // pass lets time go by, and then lets the manager and the scanner finish their work, unless they are down.

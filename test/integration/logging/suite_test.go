@@ -30,6 +30,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/fakes/jobscanner"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -214,7 +215,7 @@ func (in *installation) restart(ctx context.Context, wrappers ...func(http.Round
 // step plays the scanner, and lets the manager do what becomes due in a period.
 func (in *installation) step(ctx context.Context, period time.Duration) {
 	GinkgoHelper()
-	Expect(in.registry.ScanJobs(ctx, in.cluster.Client, namespace)).To(Succeed())
+	Expect(jobscanner.Scan(ctx, in.cluster.Client, in.registry, namespace)).To(Succeed())
 	in.manager.Settle(ctx)
 	in.clock.Step(period)
 	in.manager.Settle(ctx)
