@@ -440,11 +440,10 @@ func (r *discoveryRun) recordConflicts(conflicts []discovery.Conflict, isKnown f
 	conflicts = slices.DeleteFunc(slices.Clone(truncateForStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
 		existing := r.kind.newResource()
-		existing.SetNamespace(r.namespace)
+		existing.SetNamespace(cmp.Or(c.OtherNamespace, r.namespace))
 		existing.SetName(c.Name)
-		if namespace, name, isElsewhere := strings.Cut(c.Name, "/"); isElsewhere {
-			existing.SetNamespace(namespace)
-			existing.SetName(name)
+		if stored := r.resources[c.Name]; stored != nil && c.OtherNamespace == "" {
+			existing = stored
 		}
 
 		message := fmt.Sprintf("%s %s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.",
@@ -455,7 +454,7 @@ func (r *discoveryRun) recordConflicts(conflicts []discovery.Conflict, isKnown f
 		case fleetmanagementv1alpha1.ConflictName:
 			message = fmt.Sprintf("Candor cannot create a %s for %s %s because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
 		}
-		r.Recorder.Eventf(r.object, cmp.Or(r.resources[c.Name], existing), warning, r.kind.conflictEvent, r.kind.conflictEvent, "%s", message)
+		r.Recorder.Eventf(r.object, existing, warning, r.kind.conflictEvent, r.kind.conflictEvent, "%s", message)
 	}
 }
 
