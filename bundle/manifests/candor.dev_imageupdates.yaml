@@ -183,6 +183,11 @@ spec:
                     maxLength: 128
                     type: string
                 type: object
+              owner:
+                description: owner is the owner that all Findings of the containers
+                  have, or last had. Only that owner's staging decides about the update.
+                maxLength: 63
+                type: string
               policy:
                 description: policy is the name of the SignalPolicy whose spec.fixes
                   applies, or last applied.
@@ -305,8 +310,8 @@ spec:
                 properties:
                   action:
                     description: |-
-                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, Mitigate, ChangeRelease, ChangeResource,
-                      ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
+                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, CopyTag, Restart, AwaitFix, Mitigate, ChangeRelease,
+                      ChangeResource, ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -823,6 +828,12 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    imageHashes:
+                      description: imageHashes identifies the image of each platform
+                        if the digest is that of an index. This field is internal
+                        to Candor.
+                      maxLength: 512
+                      type: string
                     message:
                       description: message explains the verdict.
                       maxLength: 512
@@ -1109,27 +1120,24 @@ spec:
                             the ImageUpdate's own namespace.
                           type: boolean
                         release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                          description: release is never set. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: state is Failed, TakenBack or Running.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the time when the version reached the
+                            state. This field is unset if that is unknown.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         url:
                           description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                            has the result.
                           maxLength: 2048
                           type: string
                       required:
@@ -1148,54 +1156,131 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     source:
-                      description: 'source is the unverified address of the source
-                        code that the image or chart states. It ends with #TAG if
-                        that is the stated version.'
+                      description: source is the unverified address of the source
+                        code that the image or chart states.
                       maxLength: 256
                       type: string
                     stagingResult:
-                      description: |-
-                        stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                        Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                        continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                      description: stagingResult is set if the policy's fixes.after
+                        applies, or if another environment waits for the candidate.
                       properties:
-                        cluster:
-                          description: cluster is the name of the cluster that has
-                            written the result into a pull request.
-                          maxLength: 253
-                          type: string
-                        otherNamespace:
-                          description: otherNamespace is true if the result is from
-                            another namespace or cluster. Only a failure can be from
-                            the ImageUpdate's own namespace.
+                        alike:
+                          description: alike is true if staging has the version under
+                            another digest. Its failure counts, but its trial proves
+                            nothing.
                           type: boolean
-                        release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                        cause:
+                          description: |-
+                            cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                            nothing but time is missing, or if staging has shown nothing.
                           maxLength: 64
                           type: string
+                        cluster:
+                          description: cluster is the name of the staging cluster
+                            that decides the state. This field is unset if a namespace
+                            decides it.
+                          maxLength: 253
+                          type: string
+                        deployTime:
+                          description: deployTime is the time when Candor first saw
+                            the version in staging.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        mayBeOtherTeam:
+                          description: mayBeOtherTeam is true if there are several
+                            staging environments, and Candor cannot compare the owners
+                            of this one and the workload.
+                          type: boolean
+                        otherNamespace:
+                          description: otherNamespace is never set. This field is
+                            internal to Candor.
+                          type: boolean
+                        podTrial:
+                          description: podTrial is the trial in the staging namespaces
+                            where no ImageUpdate has seen the rollout. This field
+                            is internal to Candor.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
+                        release:
+                          description: release is never set. This field is internal
+                            to Candor.
+                          maxLength: 64
+                          type: string
+                        reviewTime:
+                          description: |-
+                            reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                            no such limit.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: |-
+                            state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                            Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                            Urgent. In staging itself, the state is Awaited while another update waits.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the earliest time when the trial can
+                            end. This field is unset if no trial is under way.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        trial:
+                          description: trial is the shortest trial in staging. It
+                            stays after staging has moved on.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
                         url:
-                          description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                          description: url is the address of staging's pull request.
                           maxLength: 2048
                           type: string
                       required:
                       - state
                       type: object
+                    statesOwnVersion:
+                      description: statesOwnVersion is true if the image's label for
+                        its version equals its tag. Its source is then not that of
+                        a base image.
+                      type: boolean
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
                         if that tag was pushed again.
@@ -2066,6 +2151,12 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  imageHashes:
+                    description: imageHashes identifies the image of each platform
+                      if the digest is that of an index. This field is internal to
+                      Candor.
+                    maxLength: 512
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
@@ -2351,27 +2442,24 @@ spec:
                           the ImageUpdate's own namespace.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: state is Failed, TakenBack or Running.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the time when the version reached the
+                          state. This field is unset if that is unknown.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       url:
                         description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                          the result.
                         maxLength: 2048
                         type: string
                     required:
@@ -2390,54 +2478,131 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: 'source is the unverified address of the source code
-                      that the image or chart states. It ends with #TAG if that is
-                      the stated version.'
+                    description: source is the unverified address of the source code
+                      that the image or chart states.
                     maxLength: 256
                     type: string
                   stagingResult:
-                    description: |-
-                      stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                      Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                      continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                    description: stagingResult is set if the policy's fixes.after
+                      applies, or if another environment waits for the candidate.
                     properties:
-                      cluster:
-                        description: cluster is the name of the cluster that has written
-                          the result into a pull request.
-                        maxLength: 253
-                        type: string
-                      otherNamespace:
-                        description: otherNamespace is true if the result is from
-                          another namespace or cluster. Only a failure can be from
-                          the ImageUpdate's own namespace.
+                      alike:
+                        description: alike is true if staging has the version under
+                          another digest. Its failure counts, but its trial proves
+                          nothing.
                         type: boolean
-                      release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                      cause:
+                        description: |-
+                          cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                          nothing but time is missing, or if staging has shown nothing.
                         maxLength: 64
                         type: string
+                      cluster:
+                        description: cluster is the name of the staging cluster that
+                          decides the state. This field is unset if a namespace decides
+                          it.
+                        maxLength: 253
+                        type: string
+                      deployTime:
+                        description: deployTime is the time when Candor first saw
+                          the version in staging.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      mayBeOtherTeam:
+                        description: mayBeOtherTeam is true if there are several staging
+                          environments, and Candor cannot compare the owners of this
+                          one and the workload.
+                        type: boolean
+                      otherNamespace:
+                        description: otherNamespace is never set. This field is internal
+                          to Candor.
+                        type: boolean
+                      podTrial:
+                        description: podTrial is the trial in the staging namespaces
+                          where no ImageUpdate has seen the rollout. This field is
+                          internal to Candor.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
+                      release:
+                        description: release is never set. This field is internal
+                          to Candor.
+                        maxLength: 64
+                        type: string
+                      reviewTime:
+                        description: |-
+                          reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                          no such limit.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: |-
+                          state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                          Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                          Urgent. In staging itself, the state is Awaited while another update waits.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the earliest time when the trial can
+                          end. This field is unset if no trial is under way.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
+                      trial:
+                        description: trial is the shortest trial in staging. It stays
+                          after staging has moved on.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
                       url:
-                        description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                        description: url is the address of staging's pull request.
                         maxLength: 2048
                         type: string
                     required:
                     - state
                     type: object
+                  statesOwnVersion:
+                    description: statesOwnVersion is true if the image's label for
+                      its version equals its tag. Its source is then not that of a
+                      base image.
+                    type: boolean
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
                       if that tag was pushed again.
@@ -2674,6 +2839,33 @@ spec:
                       the branch.
                     maxLength: 64
                     type: string
+                  comparisons:
+                    description: comparisons lists the open pull requests for staging
+                      that Candor has compared with this update's edit.
+                    items:
+                      description: EditComparison is the result of comparing an update's
+                        edit with that of an open pull request for staging.
+                      properties:
+                        release:
+                          description: release identifies the version and its image.
+                            The format is internal to Candor.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        shared:
+                          description: shared is true if both edit the same value.
+                          type: boolean
+                        url:
+                          description: url is the address of staging's pull request.
+                            This field is unset if the update may not know it.
+                          maxLength: 2048
+                          type: string
+                      required:
+                      - release
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   declinedPullRequests:
                     description: declinedPullRequests has the pull request for each
                       item of declinedTags whose address is known.
@@ -2853,6 +3045,93 @@ spec:
                       otherEnvironments is true if the pull request edits a file that other environments can use too. This field is unset until Candor has
                       checked that.
                     type: boolean
+                  otherOutcomes:
+                    description: otherOutcomes lists what the pull requests of other
+                      named clusters show about the candidates.
+                    items:
+                      description: ClusterOutcome is what a pull request shows about
+                        an update in a named cluster.
+                      properties:
+                        cluster:
+                          description: cluster is the name of the cluster.
+                          maxLength: 253
+                          type: string
+                        imageHashes:
+                          description: imageHashes identifies the images that the
+                            release contains, such as that of each platform. This
+                            field is internal to Candor.
+                          maxLength: 512
+                          type: string
+                        left:
+                          description: left is true if the workloads no longer have
+                            the version, so that the trial cannot grow.
+                          type: boolean
+                        nameHashes:
+                          description: nameHashes identifies the version with the
+                            last part of the repository. This field is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
+                        ownerHash:
+                          description: ownerHash identifies the owner of the workloads,
+                            if they have one. This field is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        release:
+                          description: release identifies the digest, and the version
+                            of a chart. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        sourceHash:
+                          description: sourceHash identifies the directory in Git
+                            from which the workloads are deployed. This field is internal
+                            to Candor.
+                          maxLength: 64
+                          type: string
+                        state:
+                          description: state is Pending, MayBeShared, Running, Down,
+                            Failed, TakenBack, Declined or Unknown.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        time:
+                          description: time is the time when the update reached the
+                            state. This field is unset if that is unknown.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        trial:
+                          description: trial is set in the state Running.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          type: string
+                      required:
+                      - state
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   others:
                     description: |-
                       others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
@@ -2941,45 +3220,89 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   outcomes:
-                    description: outcomes lists what named clusters have written into
-                      merged pull requests about the candidates, including this cluster's
-                      own outcome.
+                    description: outcomes lists this cluster's merged pull requests,
+                      with what it has last written into each.
                     items:
-                      description: RolloutResult is what the rollouts elsewhere have
-                        shown about a version. It does not name another namespace.
+                      description: OwnOutcome is what this cluster has last written
+                        into a merged pull request.
                       properties:
                         cluster:
-                          description: cluster is the name of the cluster that has
-                            written the result into a pull request.
+                          description: cluster is the name of the cluster.
                           maxLength: 253
                           type: string
-                        otherNamespace:
-                          description: otherNamespace is true if the result is from
-                            another namespace or cluster. Only a failure can be from
-                            the ImageUpdate's own namespace.
+                        imageHashes:
+                          description: imageHashes identifies the images that the
+                            release contains, such as that of each platform. This
+                            field is internal to Candor.
+                          maxLength: 512
+                          type: string
+                        left:
+                          description: left is true if the workloads no longer have
+                            the version, so that the trial cannot grow.
                           type: boolean
+                        nameHashes:
+                          description: nameHashes identifies the version with the
+                            last part of the repository. This field is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
+                        otherNamespace:
+                          description: otherNamespace marks a stored item that belongs
+                            in otherOutcomes or comparisons. This field is internal
+                            to Candor.
+                          type: boolean
+                        ownerHash:
+                          description: ownerHash identifies the owner of the workloads,
+                            if they have one. This field is internal to Candor.
+                          maxLength: 64
+                          type: string
                         release:
-                          description: release identifies the version and its images.
-                            It is set only in status.pullRequest.outcomes. The format
-                            is internal to Candor.
+                          description: release identifies the digest, and the version
+                            of a chart. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        sourceHash:
+                          description: sourceHash identifies the directory in Git
+                            from which the workloads are deployed. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
                         state:
-                          description: state is Failed, TakenBack or Running. A stagingResult
-                            has further states.
+                          description: state is Pending, MayBeShared, Running, Down,
+                            Failed, TakenBack, Declined or Unknown.
                           maxLength: 64
                           minLength: 1
                           type: string
                         time:
-                          description: |-
-                            time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                            the wait. This field is unset if it is unknown.
+                          description: time is the time when the update reached the
+                            state. This field is unset if that is unknown.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        trial:
+                          description: trial is set in the state Running.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
                         url:
-                          description: url is the address of the pull request that
-                            has the result, or that an update waits for.
+                          description: url is the address of the pull request.
                           maxLength: 2048
                           type: string
                       required:
@@ -3240,6 +3563,12 @@ spec:
                       then follow this tag.
                     maxLength: 128
                     type: string
+                  stagingVersion:
+                    description: stagingVersion is the newer version that staging
+                      had at the time of the search. Another one causes a search at
+                      once.
+                    maxLength: 128
+                    type: string
                   variantTag:
                     description: |-
                       variantTag is a newer tag that differs from the running one in a v, in the number of parts or in the numbers of its suffix, such as
@@ -3331,6 +3660,13 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    deletionTime:
+                      description: deletionTime is the time when Candor saw that the
+                        workload of a failed rollout was gone. The failure ends seven
+                        days later.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     digest:
                       description: digest is the digest of the new image.
                       maxLength: 160
@@ -3384,6 +3720,30 @@ spec:
                       description: tag is the tag of the new image.
                       maxLength: 128
                       type: string
+                    trial:
+                      description: trial is the time for which Candor has seen the
+                        version work. Candor renews it only if another environment
+                        can wait for it.
+                      properties:
+                        interrupted:
+                          description: interrupted is true if repeated crashes, a
+                            failed run or an outage have ended an earlier trial.
+                          type: boolean
+                        seenTime:
+                          description: seenTime is a time at which Candor has seen
+                            the version work. Candor renews it every 6 hours, and
+                            when a wait can end.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        startTime:
+                          description: startTime is the time since which the version
+                            has worked. This field is unset until it works, and after
+                            each interruption.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
                   required:
                   - container
                   - digest
@@ -3959,6 +4319,12 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  imageHashes:
+                    description: imageHashes identifies the image of each platform
+                      if the digest is that of an index. This field is internal to
+                      Candor.
+                    maxLength: 512
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
@@ -4244,27 +4610,24 @@ spec:
                           the ImageUpdate's own namespace.
                         type: boolean
                       release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                        description: release is never set. This field is internal
+                          to Candor.
                         maxLength: 64
                         type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: state is Failed, TakenBack or Running.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the time when the version reached the
+                          state. This field is unset if that is unknown.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       url:
                         description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                          the result.
                         maxLength: 2048
                         type: string
                     required:
@@ -4283,54 +4646,131 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   source:
-                    description: 'source is the unverified address of the source code
-                      that the image or chart states. It ends with #TAG if that is
-                      the stated version.'
+                    description: source is the unverified address of the source code
+                      that the image or chart states.
                     maxLength: 256
                     type: string
                   stagingResult:
-                    description: |-
-                      stagingResult is set if the policy's fixes.after applies. The update waits in the states Pending, MayBeShared, OnTrial, Down and
-                      Unknown. It gets no pull request in the states Failed, TakenBack and Declined, and needs a review in the state Unproven. It
-                      continues in the states Proven, Absent, Shared and Urgent. In staging itself, the state is Awaited while another update waits.
+                    description: stagingResult is set if the policy's fixes.after
+                      applies, or if another environment waits for the candidate.
                     properties:
-                      cluster:
-                        description: cluster is the name of the cluster that has written
-                          the result into a pull request.
-                        maxLength: 253
-                        type: string
-                      otherNamespace:
-                        description: otherNamespace is true if the result is from
-                          another namespace or cluster. Only a failure can be from
-                          the ImageUpdate's own namespace.
+                      alike:
+                        description: alike is true if staging has the version under
+                          another digest. Its failure counts, but its trial proves
+                          nothing.
                         type: boolean
-                      release:
-                        description: release identifies the version and its images.
-                          It is set only in status.pullRequest.outcomes. The format
-                          is internal to Candor.
+                      cause:
+                        description: |-
+                          cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                          nothing but time is missing, or if staging has shown nothing.
                         maxLength: 64
                         type: string
+                      cluster:
+                        description: cluster is the name of the staging cluster that
+                          decides the state. This field is unset if a namespace decides
+                          it.
+                        maxLength: 253
+                        type: string
+                      deployTime:
+                        description: deployTime is the time when Candor first saw
+                          the version in staging.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      mayBeOtherTeam:
+                        description: mayBeOtherTeam is true if there are several staging
+                          environments, and Candor cannot compare the owners of this
+                          one and the workload.
+                        type: boolean
+                      otherNamespace:
+                        description: otherNamespace is never set. This field is internal
+                          to Candor.
+                        type: boolean
+                      podTrial:
+                        description: podTrial is the trial in the staging namespaces
+                          where no ImageUpdate has seen the rollout. This field is
+                          internal to Candor.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
+                      release:
+                        description: release is never set. This field is internal
+                          to Candor.
+                        maxLength: 64
+                        type: string
+                      reviewTime:
+                        description: |-
+                          reviewTime is the time when the wait ends without a proof, so that the update needs a review. This field is unset if the wait has
+                          no such limit.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       state:
-                        description: state is Failed, TakenBack or Running. A stagingResult
-                          has further states.
+                        description: |-
+                          state is Pending, MayBeShared, OnTrial, Down or Unknown while the update waits. The update gets no pull request in the states
+                          Failed, TakenBack and Declined, and needs a review in the state Unproven. It continues in the states Proven, Absent, Shared and
+                          Urgent. In staging itself, the state is Awaited while another update waits.
                         maxLength: 64
                         minLength: 1
                         type: string
                       time:
-                        description: |-
-                          time is the time of the failure or the rollback, or when all Pods were ready. For the states OnTrial and Unknown, it is the end of
-                          the wait. This field is unset if it is unknown.
+                        description: time is the earliest time when the trial can
+                          end. This field is unset if no trial is under way.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
+                      trial:
+                        description: trial is the shortest trial in staging. It stays
+                          after staging has moved on.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
                       url:
-                        description: url is the address of the pull request that has
-                          the result, or that an update waits for.
+                        description: url is the address of staging's pull request.
                         maxLength: 2048
                         type: string
                     required:
                     - state
                     type: object
+                  statesOwnVersion:
+                    description: statesOwnVersion is true if the image's label for
+                      its version equals its tag. Its source is then not that of a
+                      base image.
+                    type: boolean
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
                       if that tag was pushed again.

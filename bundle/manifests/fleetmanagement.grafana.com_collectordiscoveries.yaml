@@ -258,10 +258,14 @@ spec:
                       minLength: 1
                       type: string
                     crName:
-                      description: |-
-                        crName is the name of the Collector resource that has the ID or the name. If that resource is in another namespace, the name starts
-                        with the namespace and a slash.
+                      description: crName is the name of the Collector resource that
+                        has the ID or the name.
                       maxLength: 253
+                      type: string
+                    crNamespace:
+                      description: crNamespace is the namespace of that Collector
+                        resource. This field is unset for the discovery's target namespace.
+                      maxLength: 63
                       type: string
                     reason:
                       description: 'reason is the cause of the conflict: NotOwnedByDiscovery,

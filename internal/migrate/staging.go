@@ -25,8 +25,11 @@ func splitFields(status *candorv1alpha1.ImageUpdateStatus) {
 	}
 
 	for i := range status.Rollouts {
-		if r := &status.Rollouts[i]; r.State == candorv1alpha1.RolloutFailed && !r.OutageTime.IsZero() {
+		switch r := &status.Rollouts[i]; {
+		case r.State == candorv1alpha1.RolloutFailed && !r.OutageTime.IsZero():
 			r.DeletionTime, r.OutageTime = r.OutageTime, metav1.Time{}
+		case r.State == candorv1alpha1.RolloutRunning && r.Trial == candorv1alpha1.Trial{}:
+			r.Trial = seenOnce(r.ReadyTime)
 		}
 	}
 }
@@ -37,12 +40,13 @@ func splitCandidate(c *candorv1alpha1.Candidate) {
 	}
 
 	result := c.StagingResult
-	if result == nil || result.Time.IsZero() || result.State == candorv1alpha1.StagingOnTrial {
+	if result == nil || result.Time.IsZero() || !result.DeployTime.IsZero() {
 		return
 	}
 	switch result.State {
 	case candorv1alpha1.StagingProven:
-		result.Trial.StartTime = result.Time
+		result.DeployTime = result.Time
+		result.Trial = seenOnce(result.Time)
 	case candorv1alpha1.StagingUnknown, candorv1alpha1.StagingUnproven:
 		result.ReviewTime = result.Time
 	}
@@ -53,6 +57,10 @@ func splitCandidate(c *candorv1alpha1.Candidate) {
 func splitOutcomes(record *candorv1alpha1.PullRequestStatus) {
 	var own []candorv1alpha1.OwnOutcome
 	for _, o := range record.Outcomes {
+		if o.State == candorv1alpha1.StagingRunning && o.Trial.StartTime.IsZero() && !o.Time.IsZero() {
+			o.Trial = seenOnce(o.Time)
+		}
+
 		switch {
 		case !o.OtherNamespace:
 			own = append(own, o)
@@ -64,4 +72,9 @@ func splitOutcomes(record *candorv1alpha1.PullRequestStatus) {
 		}
 	}
 	record.Outcomes = own
+}
+
+// seenOnce returns a trial that has no length. Version 0.15.0 stored when a version became ready, and added the hours by the clock.
+func seenOnce(ready metav1.Time) candorv1alpha1.Trial {
+	return candorv1alpha1.Trial{StartTime: ready, SeenTime: ready}
 }

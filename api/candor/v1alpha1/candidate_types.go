@@ -121,6 +121,11 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
 
+	// imageHashes identifies the image of each platform if the digest is that of an index. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	ImageHashes string `json:"imageHashes,omitempty"`
+
 	// adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
 	// it only in status.advice, and never proposes it.
 	// +optional

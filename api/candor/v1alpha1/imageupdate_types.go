@@ -30,6 +30,12 @@ type ImageUpdateSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	ClusterPolicy string `json:"clusterPolicy,omitempty"`
 
+	// owner is the owner that all Findings of the containers have, or last had. Only that owner's staging decides about the update.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Owner"
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Owner string `json:"owner,omitempty"`
+
 	// containers lists up to 100 containers that run the image and have an open or stale Finding that is not suppressed. If the list is
 	// empty, the ImageUpdate is obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Containers"
@@ -215,6 +221,11 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=128
 	VariantTag string `json:"variantTag,omitempty"`
 
+	// stagingVersion is the newer version that staging had at the time of the search. Another one causes a search at once.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	StagingVersion string `json:"stagingVersion,omitempty"`
+
 	// partialList is true if the registry does not list the running tag, or lists fewer than 20 tags, as a pull-through cache does.
 	// +optional
 	PartialList bool `json:"partialList,omitempty"`
@@ -387,6 +398,8 @@ const (
 	AdviceDeployBuild AdviceAction = "DeployBuild"
 	// AdviceChangeTag means that no candidate in the scope is better, but that a newer tag exists beyond the scope or for another variant.
 	AdviceChangeTag AdviceAction = "ChangeTag"
+	// AdviceCopyTag means that staging runs a newer tag, which the repository of the running image lacks.
+	AdviceCopyTag AdviceAction = "CopyTag"
 	// AdviceRestart means that the running tag refers to a better image now, and that no workload pins a digest.
 	AdviceRestart AdviceAction = "Restart"
 	// AdviceAwaitFix means that no vulnerable package in the image has a fix.
@@ -409,8 +422,8 @@ const (
 
 // Advice is the next step for an image that has no proposal, needs only a restart, or is managed by an operator.
 type Advice struct {
-	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, Mitigate, ChangeRelease, ChangeResource,
-	// ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
+	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, CopyTag, Restart, AwaitFix, Mitigate, ChangeRelease,
+	// ChangeResource, ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 

@@ -38,7 +38,7 @@ const (
 	ObjectionRolloutFailed Objection = "RolloutFailed"
 	// ObjectionTakenBack means that another namespace of the same policy has rolled the version back, or has reverted it.
 	ObjectionTakenBack Objection = "TakenBack"
-	// ObjectionUnproven means that staging has declined the version, or has not run it within seven days.
+	// ObjectionUnproven means that the wait for staging has ended without a proof, or that staging has refused the version.
 	ObjectionUnproven Objection = "Unproven"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
 	ObjectionTradeOff Objection = "TradeOff"

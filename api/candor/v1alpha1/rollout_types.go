@@ -120,6 +120,10 @@ type Rollout struct {
 	// +optional
 	ReadyTime metav1.Time `json:"readyTime,omitzero"`
 
+	// trial is the time for which Candor has seen the version work. Candor renews it only if another environment can wait for it.
+	// +optional
+	Trial Trial `json:"trial,omitzero"`
+
 	// outageTime is the time since which Candor has seen none of the workload's Pods work. This field is unset if one works.
 	// +optional
 	OutageTime metav1.Time `json:"outageTime,omitzero"`

@@ -48,11 +48,43 @@ const (
 	StagingAwaited StagingState = "Awaited"
 )
 
-// Trial is the time for which a version has worked in an environment.
+// StagingCause is the reason why staging has not proven a version. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type StagingCause string
+
+// Causes of a missing proof.
+const (
+	// StagingNotDeployed means that a part of staging has yet to get the version.
+	StagingNotDeployed StagingCause = "NotDeployed"
+	// StagingNotStarted means that a workload has the version, but has not worked with it, for example because it has no replicas.
+	StagingNotStarted StagingCause = "NotStarted"
+	// StagingCrashes means that a crash, a failed run or an outage has interrupted the trial.
+	StagingCrashes StagingCause = "Crashes"
+	// StagingNotSeen means that the trial could have ended, but that Candor has not seen the version work since.
+	StagingNotSeen StagingCause = "NotSeen"
+	// StagingLeft means that staging has replaced or deleted the version before the end of its trial.
+	StagingLeft StagingCause = "Left"
+	// StagingOtherDigest means that staging has proven the same tag, but with another digest.
+	StagingOtherDigest StagingCause = "OtherDigest"
+	// StagingOtherVersions means that staging has only tags to which the version is no update, such as the next major version.
+	StagingOtherVersions StagingCause = "OtherVersions"
+	// StagingInvalidSelector means that the policy's fixes.after.namespaceSelector is invalid.
+	StagingInvalidSelector StagingCause = "InvalidSelector"
+)
+
+// Trial is the time for which Candor has seen a version work. The version is proven once seenTime is fixes.after.hours after startTime.
 type Trial struct {
-	// startTime is the time since which all workloads have worked with the version.
-	// +required
+	// startTime is the time since which the version has worked. This field is unset until it works, and after each interruption.
+	// +optional
 	StartTime metav1.Time `json:"startTime,omitzero"`
+
+	// seenTime is a time at which Candor has seen the version work. Candor renews it every 6 hours, and when a wait can end.
+	// +optional
+	SeenTime metav1.Time `json:"seenTime,omitzero"`
+
+	// interrupted is true if repeated crashes, a failed run or an outage have ended an earlier trial.
+	// +optional
+	Interrupted bool `json:"interrupted,omitempty"`
 }
 
 // StagingResult is what the policy's fixes.after means for a candidate. It does not name another namespace.
@@ -62,6 +94,19 @@ type StagingResult struct {
 	// Urgent. In staging itself, the state is Awaited while another update waits.
 	// +required
 	State StagingState `json:"state,omitempty"`
+
+	// cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+	// nothing but time is missing, or if staging has shown nothing.
+	// +optional
+	Cause StagingCause `json:"cause,omitempty"`
+
+	// alike is true if staging has the version under another digest. Its failure counts, but its trial proves nothing.
+	// +optional
+	Alike bool `json:"alike,omitempty"`
+
+	// mayBeOtherTeam is true if there are several staging environments, and Candor cannot compare the owners of this one and the workload.
+	// +optional
+	MayBeOtherTeam bool `json:"mayBeOtherTeam,omitempty"`
 
 	// cluster is the name of the staging cluster that decides the state. This field is unset if a namespace decides it.
 	// +optional
@@ -73,11 +118,19 @@ type StagingResult struct {
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// trial is the time for which staging has run the version.
+	// deployTime is the time when Candor first saw the version in staging.
+	// +optional
+	DeployTime metav1.Time `json:"deployTime,omitzero"`
+
+	// trial is the shortest trial in staging. It stays after staging has moved on.
 	// +optional
 	Trial Trial `json:"trial,omitzero"`
 
-	// time is the earliest time when the trial can end. This field is set only in the state OnTrial.
+	// podTrial is the trial in the staging namespaces where no ImageUpdate has seen the rollout. This field is internal to Candor.
+	// +optional
+	PodTrial Trial `json:"podTrial,omitzero"`
+
+	// time is the earliest time when the trial can end. This field is unset if no trial is under way.
 	// +optional
 	Time metav1.Time `json:"time,omitzero"`
 
@@ -96,6 +149,24 @@ type StagingResult struct {
 	Release string `json:"release,omitempty"`
 }
 
+// ReleaseIdentity lets Candor compare the releases of two environments without naming them.
+type ReleaseIdentity struct {
+	// release identifies the digest, and the version of a chart. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Release string `json:"release,omitempty"`
+
+	// imageHashes identifies the images that the release contains, such as that of each platform. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	ImageHashes string `json:"imageHashes,omitempty"`
+
+	// nameHashes identifies the version with the last part of the repository. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	NameHashes string `json:"nameHashes,omitempty"`
+}
+
 // ClusterOutcome is what a pull request shows about an update in a named cluster.
 type ClusterOutcome struct {
 	// state is Pending, MayBeShared, Running, Down, Failed, TakenBack, Declined or Unknown.
@@ -112,10 +183,25 @@ type ClusterOutcome struct {
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// release identifies the version and its image. The format is internal to Candor.
+	ReleaseIdentity `json:",inline"`
+
+	// ownerHash identifies the owner of the workloads, if they have one. This field is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
-	Release string `json:"release,omitempty"`
+	OwnerHash string `json:"ownerHash,omitempty"`
+
+	// sourceHash identifies the directory in Git from which the workloads are deployed. This field is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	SourceHash string `json:"sourceHash,omitempty"`
+
+	// trial is set in the state Running.
+	// +optional
+	Trial Trial `json:"trial,omitzero"`
+
+	// left is true if the workloads no longer have the version, so that the trial cannot grow.
+	// +optional
+	Left bool `json:"left,omitempty"`
 
 	// time is the time when the update reached the state. This field is unset if that is unknown.
 	// +optional

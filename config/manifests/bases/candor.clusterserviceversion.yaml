@@ -1018,6 +1018,10 @@ spec:
           referenced by digest.
         displayName: Tag
         path: image.tag
+      - description: owner is the owner that all Findings of the containers have,
+          or last had. Only that owner's staging decides about the update.
+        displayName: Owner
+        path: owner
       - description: policy is the name of the SignalPolicy whose spec.fixes applies,
           or last applied.
         displayName: Signal policy

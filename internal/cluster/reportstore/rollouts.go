@@ -127,6 +127,26 @@ func (c *Cluster) observeCanary(ctx context.Context, namespace string, workload 
 	return c.observePods(ctx, namespace, primary, object, o)
 }
 
+// ObserveRelease adds the Pods of a namespace's other workloads to an Observation, if isInRelease accepts their workload.
+func (c *Cluster) ObserveRelease(ctx context.Context, namespace string, o *rollout.Observation, isInRelease func(reader.Ref) (bool, error)) error {
+	var errs []error
+	err := c.listPods(ctx, namespace, func(pods []corev1.Pod) {
+		for i := range pods {
+			o.AddOtherPod(&pods[i], func() bool {
+				workload, err := reader.Reader{Cluster: c}.FindWorkload(ctx, &pods[i])
+				if err != nil || workload == (reader.Ref{Kind: o.Container.Kind, Name: o.Container.Name}) {
+					errs = append(errs, err)
+					return false
+				}
+				isMember, err := isInRelease(workload)
+				errs = append(errs, err)
+				return isMember
+			})
+		}
+	})
+	return cmp.Or(err, cmp.Or(errs...))
+}
+
 // Survey adds all Pods of a namespace to a Survey.
 func (c *Cluster) Survey(ctx context.Context, namespace string, survey *rollout.Survey) error {
 	return c.listPods(ctx, namespace, func(pods []corev1.Pod) {

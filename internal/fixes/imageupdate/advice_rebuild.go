@@ -19,6 +19,8 @@ type Situation struct {
 	Needs *Needs
 	// Owner is nil if the workload has none, or if a chart sets the image.
 	Owner *Owner
+	// MissingTag is a result of FindMissingTag.
+	MissingTag string
 	// IsSearched is false if the search for a better image has failed or has not ended.
 	IsSearched bool
 }
@@ -42,6 +44,8 @@ func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alp
 	switch {
 	case s.Owner != nil:
 		return withNeeds(AdviseOwner(*s.Owner), needs)
+	case s.IsSearched && s.MissingTag != "":
+		return withNeeds(adviseCopy(u, s.MissingTag), needs)
 	case later != nil && IsJudged(u) && isWorthTrying(later, needs):
 		// IsJudged ensures that no pending scan can still lead to an offer within the scope.
 		return withCacheHint(u, withNearerVariant(u, AdviseLaterRelease(u, later, needs), later))

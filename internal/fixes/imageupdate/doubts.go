@@ -40,7 +40,7 @@ var doubtRules = []doubtRule{
 	{candorv1alpha1.ObjectionRolloutFailed, ofCandidate(hasFailed), warnOfRollout},
 	{candorv1alpha1.ObjectionTakenBack, ofCandidate(isTakenBack), warnOfRollout},
 	{candorv1alpha1.ObjectionUnproven, ofCandidate(lacksStaging), func(*candorv1alpha1.Candidate) Warning {
-		return Warning{Lead: "Review the update", Text: ", because staging has not run this version."}
+		return Warning{Lead: "Review the update", Text: ", because staging has not proven this version."}
 	}},
 	{candorv1alpha1.ObjectionTradeOff, ofCandidate(IsTradeOff), func(*candorv1alpha1.Candidate) Warning {
 		return Warning{} // DescribeEffect names the additions wherever a version is named

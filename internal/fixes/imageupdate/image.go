@@ -86,6 +86,9 @@ func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1
 		contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
 		priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
 	}
+	if !slices.ContainsFunc(group, func(f *candorv1alpha1.Finding) bool { return f.Owner() != group[0].Owner() }) {
+		spec.Owner = group[0].Owner()
+	}
 	spec.Rollbacks = listRollbacks(spec.Image, group)
 
 	// A new EntriesHash outdates the scan. A new EPSS score or a missed deadline must not, so those change only the UrgencyHash, which makes

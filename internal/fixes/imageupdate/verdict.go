@@ -190,7 +190,7 @@ func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	return candorv1alpha1.Candidate{
 		Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Companions: c.Companions, RunningIn: c.RunningIn, PlatformsHash: c.PlatformsHash,
 		FirstSeenTime: c.FirstSeenTime, BuildDates: c.BuildDates, MinimumAgeTime: c.MinimumAgeTime, AdviceOnly: c.AdviceOnly, Commit: c.Commit,
-		BeyondScope: c.BeyondScope, Source: c.Source, StatesOwnVersion: c.StatesOwnVersion,
+		BeyondScope: c.BeyondScope, Source: c.Source, StatesOwnVersion: c.StatesOwnVersion, ImageHashes: c.ImageHashes,
 		Rollback: c.Rollback, RolloutResult: c.RolloutResult, StagingResult: c.StagingResult,
 	}
 }

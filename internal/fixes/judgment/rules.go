@@ -188,9 +188,9 @@ var rules = []Rule{
 	{
 		Objection: candorv1alpha1.ObjectionUnproven, Effect: Review, Reason: string(candorv1alpha1.ObjectionUnproven),
 		applies: doubted(candorv1alpha1.ObjectionUnproven),
-		step:    phrase("Review", " before you merge it, because staging has not run this version"),
-		Fact:    "has not run in staging",
-		Comment: "Review this pull request before you merge it, because staging has not run {update}.",
+		step:    phrase("Review", " before you merge it, because staging has not proven this version"),
+		Fact:    "has no proof from staging",
+		Comment: "Review this pull request before you merge it, because staging has not proven {update}.",
 	},
 	{
 		Objection: candorv1alpha1.ObjectionTradeOff, Effect: Review, Reason: candorv1alpha1.ReasonTradeOff, State: candorv1alpha1.UpdateTradeOff,

@@ -32,7 +32,8 @@ func stepOfAwaited(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 		step.statesTime = true
 		step.statesDoubts = !imageupdate.AwaitsStaging(c) // nothing recommends the version
 	}
-	if imageupdate.StagingStateOf(c) == candorv1alpha1.StagingOnTrial && c.StagingResult.Time.After(step.WaitUntil) {
+	hasEnd := imageupdate.StagingStateOf(c) == candorv1alpha1.StagingOnTrial && c.StagingResult.Cause != candorv1alpha1.StagingNotSeen
+	if hasEnd && c.StagingResult.Time.After(step.WaitUntil) {
 		step.WaitUntil = c.StagingResult.Time.UTC()
 	}
 	step.Candidate = c

@@ -46,7 +46,7 @@ var testDoubts = map[candorv1alpha1.Objection]testDoubt{
 	candorv1alpha1.ObjectionUnconfirmedRemovals: {"(?i)unconfirmed|not confirm|has the fixes|only hide", false, func(c *candorv1alpha1.Candidate) {
 		c.Unconfirmed, c.ConfirmedVerdict = critical(1, "CVE-HIDDEN"), candorv1alpha1.VerdictBetter
 	}},
-	candorv1alpha1.ObjectionUnproven: {"staging has not run|not run in staging", false, func(c *candorv1alpha1.Candidate) {
+	candorv1alpha1.ObjectionUnproven: {"staging has not proven|no proof from staging", false, func(c *candorv1alpha1.Candidate) {
 		c.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnproven}
 	}},
 	candorv1alpha1.ObjectionMajorUpdate: {"major update|to 2.0.0", true, func(c *candorv1alpha1.Candidate) { c.Chart.Images[0].To.Tag = "2.0.0" }},

@@ -4,16 +4,10 @@
 package pullrequest
 
 import (
-	"cmp"
-	"fmt"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -22,165 +16,26 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
-// Between clusters, a pull request carries the outcome of its update. A named cluster marks its own pull requests, and writes a line into
-// the description of each merged one. Only its author and the users with write access can edit that, but another tool can copy a
-// stranger's release notes into it. An outcome therefore has one of the pull request's commits, which such notes cannot know.
-//
-// Other versions of Candor read these markers, so they can only gain fields at the end.
-
-var (
-	// updateLine has the cluster, the release, and a staging.SourceHash or anySource.
-	updateLine = regexp.MustCompile(`(?m)^<!-- candor update ([\w.-]{1,253}) (\w{1,64}) (\w+)[^>]*-->`)
-	// outcomeLine has the cluster, the release, the state, its time and the commit. The sentence for people follows in the same paragraph.
-	outcomeLine = regexp.MustCompile(`(?m)^<!-- candor outcome ([\w.-]{1,253}) (\w{1,64}) (\w{1,64}) (-?\d+) (\w+)[^>]*-->(?:\r?\n.*)?(?:\r?\n)*`)
-)
-
-// ownBranch matches the end of a result of ChangeName or NthBranch.
-var ownBranch = regexp.MustCompile(`-[0-9a-f]{10}(-\d+)?$`)
-
-// anySource marks an edit of a file that other environments can use.
-const anySource = "any"
-
-// updateMarker is empty for a cluster without a name.
-func (d Description) updateMarker() string {
-	if d.Cluster == "" {
-		return ""
-	}
-	source := staging.SourceHash(d.Update)
-	if ChangesOtherEnvironments(d.Edit, d.Origin) {
-		source = anySource
-	}
-	return fmt.Sprintf("<!-- candor update %s %s %s -->\n\n", staging.NameOf(d.Cluster), rollout.IDOf(d.Update.Status.Offer()), source)
-}
-
-// WithOutcome returns the description of a merged pull request with a cluster's outcome at its start, in the place of an earlier one.
-func WithOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome) string {
-	body := outcomeLine.ReplaceAllStringFunc(pull.Body, func(line string) string {
-		if outcomeLine.FindStringSubmatch(line)[1] == outcome.Cluster {
-			return ""
-		}
-		return line
-	})
-
-	commit := cmp.Or(pull.MergeCommit, pull.Commit) // a server that has a MergeCommit can list another Commit later
-	return fmt.Sprintf("<!-- candor outcome %s %s %s %d %s -->\n**In cluster %s, %s.**\n\n%s",
-		outcome.Cluster, outcome.Release, outcome.State, outcome.Time.Unix(), commit, code(outcome.Cluster), describeOutcome(outcome), body)
-}
-
-// HasOutcome reports whether another ImageUpdate or an earlier check has written an outcome's state.
-func HasOutcome(pull *forge.PullRequest, outcome candorv1alpha1.ClusterOutcome) bool {
-	return slices.ContainsFunc(listWritten(pull), func(o candorv1alpha1.ClusterOutcome) bool {
-		return o.Cluster == outcome.Cluster && o.State == outcome.State
-	})
-}
-
-// ListLostOutcomes returns the outcomes that this cluster has written, but that their pull requests lack. Each edit replaces the whole
-// description, so another cluster can undo one. A pull request that is not among pulls counts as unchanged.
-func ListLostOutcomes(own []candorv1alpha1.OwnOutcome, pulls []*forge.PullRequest) []candorv1alpha1.ClusterOutcome {
-	var lost []candorv1alpha1.ClusterOutcome
-	for _, outcome := range own {
-		lacksIt := func(pull *forge.PullRequest) bool {
-			return URL(pull) == outcome.URL && !HasOutcome(pull, outcome.ClusterOutcome)
-		}
-		if IsWritten(outcome) && slices.ContainsFunc(pulls, lacksIt) {
-			lost = append(lost, outcome.ClusterOutcome)
-		}
-	}
-	return lost
-}
-
-// IsWritten is false for a merged pull request that has yet to get its first outcome.
-func IsWritten(outcome candorv1alpha1.OwnOutcome) bool {
-	return outcome.State != candorv1alpha1.StagingPending
-}
-
-func describeOutcome(outcome candorv1alpha1.ClusterOutcome) string {
-	when := outcome.Time.UTC().Format(imageupdate.MinuteLayout)
-	switch outcome.State {
-	case candorv1alpha1.StagingRunning:
-		return "all Pods were ready with this update at " + when
-	case candorv1alpha1.StagingFailed:
-		return "this update has failed at " + when
-	case candorv1alpha1.StagingTakenBack:
-		return "this update was taken back"
-	case candorv1alpha1.StagingDown:
-		return "a workload is down with this update"
-	default:
-		return "this update has no result now"
-	}
-}
-
-func listWritten(pull *forge.PullRequest) []candorv1alpha1.ClusterOutcome {
-	var outcomes []candorv1alpha1.ClusterOutcome
-	for _, match := range outcomeLine.FindAllStringSubmatch(pull.Body, -1) {
-		seconds, err := strconv.ParseInt(match[4], 10, 64)
-		isUndated := seconds <= 0 && match[3] == string(candorv1alpha1.StagingRunning)
-		isCopied := match[5] != pull.Commit && match[5] != pull.MergeCommit
-		if err != nil || isUndated || isCopied || pull.State != forge.Merged {
-			continue
-		}
-		outcome := candorv1alpha1.ClusterOutcome{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingState(match[3])}
-		if seconds > 0 {
-			outcome.Time = metav1.Unix(seconds, 0)
-		}
-		outcomes = append(outcomes, outcome)
-	}
-	return outcomes
-}
-
-// KeepMarkers returns a pull request with only the text that ListOutcomes reads, or nil if it has none.
-func KeepMarkers(pull *forge.PullRequest) *forge.PullRequest {
-	markers := slices.Concat(outcomeLine.FindAllString(pull.Body, -1), updateLine.FindAllString(pull.Body, 1))
-	if len(markers) == 0 || (pull.State == forge.Closed && IsClosedBody(pull.Body)) { // Candor has withdrawn it
-		return nil
-	}
-	kept := *pull
-	kept.Body = strings.Join(markers, "\n")
-	return &kept
-}
-
-// ListOutcomes returns what some pull requests show about the updates of other clusters than the named one.
-func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, cluster string) []candorv1alpha1.ClusterOutcome {
-	var all []candorv1alpha1.ClusterOutcome
-	for _, pull := range pulls {
-		outcomes := listWritten(pull)
-		// Gitea forgets the name of a deleted branch. A merge without an outcome only adds a link, so a copied marker can do no harm.
-		isOwn := ownBranch.MatchString(pull.Branch) || pull.State == forge.Merged
-		if match := updateLine.FindStringSubmatch(pull.Body); match != nil && isOwn {
-			opened := candorv1alpha1.ClusterOutcome{Cluster: match[1], Release: match[2], State: candorv1alpha1.StagingPending}
-			switch {
-			case pull.State == forge.Closed:
-				opened.State = candorv1alpha1.StagingDeclined
-			case pull.State == forge.Merged: // its cluster may never report
-				opened.State = candorv1alpha1.StagingUnknown
-			case match[3] == anySource, match[3] == staging.SourceHash(u):
-				opened.State = candorv1alpha1.StagingMayBeShared
-			}
-			if !slices.ContainsFunc(outcomes, func(o candorv1alpha1.ClusterOutcome) bool { return o.Cluster == opened.Cluster }) {
-				outcomes = append(outcomes, opened)
-			}
-		}
-
-		for _, outcome := range outcomes {
-			outcome.URL = URL(pull)
-			if outcome.Cluster != staging.NameOf(cluster) {
-				all = append(all, outcome)
-			}
-		}
-	}
-	return all
-}
+// This file decides when an update reads the outcomes of other clusters, which markers.go parses.
 
 // NoteOutcomes returns the Record with what some pull requests show. It keeps the unfinished ones only for a staging cluster, so that an
 // update that waits for none is not written for them.
 func NoteOutcomes(f Facts, pulls []*forge.PullRequest) Record {
 	read := slices.DeleteFunc(ListOutcomes(f.Update, pulls, f.Cluster), func(o candorv1alpha1.ClusterOutcome) bool {
-		isStaging := f.Settings.After != nil && staging.ListsCluster(f.Settings.After, o.Cluster)
 		isKnown := slices.ContainsFunc(f.Record.OtherOutcomes, func(stored candorv1alpha1.ClusterOutcome) bool { return stored.URL == o.URL })
-		return !isStaging && !isKnown && !rollout.IsResult(o)
+		return !f.listsCluster(o.Cluster) && !isKnown && !rollout.IsResult(o)
 	})
+	for i, o := range read {
+		if !f.listsCluster(o.Cluster) {
+			read[i].Trial = candorv1alpha1.Trial{} // each renewal would cost a write
+		}
+	}
 	f.Record.OtherOutcomes = staging.WithRead(f.Update, f.Record.OtherOutcomes, read)
 	return f.Record
+}
+
+func (f Facts) listsCluster(name string) bool {
+	return f.Settings.After != nil && staging.ListsCluster(f.Settings.After, name)
 }
 
 // awaited returns the candidate that staging holds back, or nil.

@@ -22,7 +22,11 @@ func newMerged(body string) *forge.PullRequest {
 }
 
 func newOutcome(cluster string, state candorv1alpha1.StagingState) candorv1alpha1.ClusterOutcome {
-	return candorv1alpha1.ClusterOutcome{Cluster: cluster, State: state, Release: rollout.ReleaseID("b", ""), Time: metav1.Unix(1e9, 0)}
+	outcome := candorv1alpha1.ClusterOutcome{Cluster: cluster, State: state, Release: rollout.ReleaseID("b", ""), Time: metav1.Unix(1e9, 0)}
+	if state == candorv1alpha1.StagingRunning {
+		outcome.Trial = candorv1alpha1.Trial{StartTime: outcome.Time, SeenTime: metav1.Unix(1e9+7200, 0)}
+	}
+	return outcome
 }
 
 func readStates(pull *forge.PullRequest) (states []string) {
@@ -50,9 +54,42 @@ func TestADescriptionHasTheLatestOutcomeOfEachCluster(t *testing.T) {
 func TestTheMarkerOfAnOutcomeStaysReadable(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(WithOutcome(newMerged("Text"), newOutcome("staging", candorv1alpha1.StagingRunning))).To(Equal(
-		"<!-- candor outcome staging 1e57b933b0a78203 Running 1000000000 c0ffee -->\n" +
-			"**In cluster `staging`, all Pods were ready with this update at 2001-09-09 01:46 UTC.**\n\nText"))
+		"<!-- candor outcome staging 1e57b933b0a78203 Running 1000000000 c0ffee 1000007200 -->\n" +
+			"**In cluster `staging`, all Pods were ready with this update at 2001-09-09 01:46 UTC, and have worked for 2 hours.**\n\nText"))
 	g.Expect(readStates(newMerged("<!-- candor outcome staging 1 Failed 1 c0ffee later=field -->"))).To(ConsistOf("staging Failed"))
+}
+
+func TestAGroupHasAnOutcomeForEachReleaseAndSource(t *testing.T) {
+	web := newOutcome("staging", candorv1alpha1.StagingRunning)
+	web.SourceHash = "01"
+	api, otherTeam := web, web
+	api.Release, otherTeam.SourceHash = "0a", "02"
+
+	pull := newMerged("")
+	for _, outcome := range []candorv1alpha1.ClusterOutcome{newOutcome("staging", candorv1alpha1.StagingFailed), web, api, otherTeam, web} {
+		pull.Body = WithOutcome(pull, outcome)
+	}
+	NewWithT(t).Expect(listWritten(pull)).To(ConsistOf(web, api, otherTeam))
+}
+
+func TestAMarkerCarriesTheWholeOutcome(t *testing.T) {
+	g := NewWithT(t)
+	renewed := newOutcome("staging", candorv1alpha1.StagingRunning)
+	renewed.OwnerHash, renewed.SourceHash, renewed.NameHashes, renewed.ImageHashes = "01", "02", "03,04", "05,06"
+	interrupted := renewed
+	interrupted.Left = true
+	interrupted.Time, interrupted.Trial = metav1.Time{}, candorv1alpha1.Trial{Interrupted: true}
+
+	for _, outcome := range []candorv1alpha1.ClusterOutcome{renewed, interrupted} {
+		g.Expect(listWritten(newMerged(WithOutcome(newMerged(""), outcome)))).To(ConsistOf(outcome))
+	}
+
+	old := newMerged("<!-- candor outcome staging 1 Running 1000000000 c0ffee -->")
+	g.Expect(listWritten(old)).To(ConsistOf(HaveField("Trial", candorv1alpha1.Trial{StartTime: renewed.Time, SeenTime: renewed.Time})))
+	g.Expect(HasOutcome(old, renewed)).To(BeFalse())
+
+	oversized := newMerged("<!-- candor outcome staging 1 Failed 99999999999999 c0ffee 0 owner=" + strings.Repeat("a", 65) + " -->")
+	g.Expect(listWritten(oversized)).To(ConsistOf(candorv1alpha1.ClusterOutcome{Cluster: "staging", Release: "1", State: candorv1alpha1.StagingFailed}))
 }
 
 func TestAnOutcomeCountsOnlyInTheMergedPullRequestThatItWasWrittenFor(t *testing.T) {
@@ -86,7 +123,8 @@ func TestAnOutcomeIsLostIfItsPullRequestShowsAnotherOrNone(t *testing.T) {
 		pull := newMerged(WithOutcome(newMerged(""), c.shown))
 
 		lost := ListLostOutcomes([]candorv1alpha1.OwnOutcome{own}, []*forge.PullRequest{pull})
-		NewWithT(t).Expect(len(lost) > 0).To(Equal(c.isLost), name)
+		isLost := len(lost) > 0
+		NewWithT(t).Expect(isLost).To(Equal(c.isLost), name)
 	}
 }
 

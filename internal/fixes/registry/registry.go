@@ -126,6 +126,8 @@ func needsGet(err error) bool {
 type Image struct {
 	// Platforms holds names such as "linux/arm64". It is nil if the image does not exist. Callers must not modify it.
 	Platforms sets.Set[string]
+	// Digests has the image of each platform of an index.
+	Digests []string
 	// Created is zero if the image states no build date.
 	Created time.Time
 	// Revision is the commit that the image claims to be built from, or empty. It is untrusted.
@@ -178,12 +180,17 @@ func (r *Repository) downloadImage(ctx context.Context, digest string) (Image, e
 		return Image{}, err
 	}
 	var platforms []*v1.Platform
+	var digests []string
 	for _, manifest := range index.Manifests {
 		platforms = append(platforms, manifest.Platform)
+		if isRunnable(manifest.Platform) {
+			digests = append(digests, manifest.Digest.String())
+		}
 	}
 	image, err := r.readBuild(ctx, index)
 	image.Source = cmp.Or(readSource(index.Annotations), image.Source)
 	image.Platforms = namePlatforms(platforms...)
+	image.Digests = digests
 	return image, err
 }
 

@@ -22,6 +22,8 @@ type Observation struct {
 	Time time.Time
 	// IsGone is true if the workload no longer exists.
 	IsGone bool
+	// Renewal says when a trial is worth a write.
+	Renewal Renewal
 
 	// updatesWholePod is true if the version can change the Pod's other containers too, as that of a chart does.
 	updatesWholePod bool
@@ -32,6 +34,10 @@ type Observation struct {
 	attempts map[string]pod
 	// isReplacing is true if a Pod is being deleted.
 	isReplacing bool
+	// finalExit is the latest result of findFinalExit.
+	finalExit time.Time
+	// rest has the Pods of a chart's other workloads that have trouble.
+	rest pods
 }
 
 // NewObservation returns an empty Observation of a container that has or had u's image.
@@ -49,6 +55,7 @@ func (o *Observation) AddPod(source *corev1.Pod) {
 		return
 	}
 
+	o.finalExit = later(o.finalExit, findFinalExit(source, o.Container.Container))
 	p, isRelevant := o.readPod(source)
 	if job := reader.ControllerOf(source); job.Kind == jobKind && !o.attempts[job.Name].hasStarted {
 		if o.attempts == nil {
@@ -64,6 +71,7 @@ func (o *Observation) AddPod(source *corev1.Pod) {
 func (o *Observation) add(p pod) {
 	i := slices.IndexFunc(o.pods, func(group pod) bool {
 		group.name, group.created, group.started = p.name, p.created, p.started
+		group.readied, group.crashed = p.readied, p.crashed
 		return group == p
 	})
 	if i < 0 {
@@ -75,6 +83,8 @@ func (o *Observation) add(p pod) {
 	group.name = min(group.name, p.name)
 	group.created = later(group.created, p.created)
 	group.started = later(group.started, p.started)
+	group.readied = later(group.readied, p.readied)
+	group.crashed = later(group.crashed, p.crashed)
 }
 
 // pods is a part of a workload's Pods.

@@ -74,6 +74,10 @@ type pod struct {
 	name string
 	// created is the creation time, and started the latest start of a container, or zero.
 	created, started time.Time
+	// readied is the time since which a ready Pod has been ready, or zero.
+	readied time.Time
+	// crashed is the time of the latest exit of a container that has had maxRestarts, or zero.
+	crashed time.Time
 }
 
 // isFault reports whether a cause can speak against a version. The others keep a container from starting, or lie elsewhere.
@@ -119,6 +123,9 @@ func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 			restarts = s.RestartCount
 			proof = proofTimeOf(s)
 		}
+		if s.Name == o.Container.Container || o.updatesWholePod {
+			p.crashed = later(p.crashed, findCrash(s, o.Time))
+		}
 		if running := s.State.Running; running != nil && running.StartedAt.After(p.started) {
 			p.started = running.StartedAt.Time
 		}
@@ -137,6 +144,7 @@ func (o *Observation) readPod(source *corev1.Pod) (pod, bool) {
 		}
 	case isReady(source):
 		p.works = !p.isRun && o.Time.Sub(p.started) >= proof
+		p.readied = findCondition(source, corev1.PodReady).LastTransitionTime.Time
 	default:
 		o.readTrouble(source, &p)
 		if p.trouble == candorv1alpha1.FailureDeadline && restarts >= maxRestarts { // it is between two exits

@@ -124,7 +124,8 @@ func MayChange(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer
 	case !rollout.EndTime.IsZero():
 		return true
 	case rollout.State == candorv1alpha1.RolloutRunning:
-		return isNewFailure && isOnTrial(rollout, now)
+		isInterrupted := !rollout.Trial.StartTime.IsZero() && p.crashed.After(rollout.Trial.StartTime.Time)
+		return isInterrupted || (isNewFailure && isOnTrial(rollout, now))
 	case isEnding, p.hasStarted && rollout.ContainerStartTime.IsZero(): // the Pod may be gone before the next reading
 		return true
 	default:

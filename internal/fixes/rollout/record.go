@@ -168,6 +168,8 @@ func advance(r *candorv1alpha1.Rollout, e evidence) {
 	case r.State == candorv1alpha1.RolloutFailed, !e.isPresent(), e.isIdle(), e.own.has(works), e.others.has(works):
 		r.OutageTime = metav1.Time{}
 	}
+
+	r.Trial = e.continueTrial(r)
 }
 
 // restart is for a version that is deployed a second time. A failure stands until a Pod works.
@@ -178,6 +180,7 @@ func restart(r *candorv1alpha1.Rollout, now time.Time) {
 		r.Cause = ""
 		r.StartTime = stamp(now)
 		r.ContainerStartTime = metav1.Time{}
+		r.Trial = candorv1alpha1.Trial{}
 		r.ReadyTime = metav1.Time{}
 	}
 }

@@ -370,7 +370,7 @@ func TestRestartsAndProbesOfTenThousandPodsCauseNoReadingAndNoWrite(t *testing.T
 	}
 }
 
-func TestAYoungBackOffCausesASecondReadingAndNoWrite(t *testing.T) {
+func TestAYoungBackOffCausesASecondReadingAndNoFailure(t *testing.T) {
 	for name, tag := range map[string]string{"before the update": oldTag, "after the update": newTag} {
 		t.Run(name, func(t *testing.T) {
 			g, u := NewWithT(t), newUpdate("staging", "Deployment")
@@ -379,6 +379,9 @@ func TestAYoungBackOffCausesASecondReadingAndNoWrite(t *testing.T) {
 
 			young := observe(u, start, podSpec{tag, "crashing", time.Second})
 			Record(u, young)
+			for i := range before.Status.Rollouts {
+				before.Status.Rollouts[i].Trial = candorv1alpha1.Trial{Interrupted: true}
+			}
 			g.Expect(u).To(Equal(before))
 			g.Expect(young.MaxAge(recheck)).To(Equal(settleTime))
 

@@ -21,8 +21,8 @@ type Result struct {
 	// Digest identifies the image. ChartVersion is empty unless a chart has deployed it.
 	Digest, ChartVersion string
 	State                candorv1alpha1.RolloutState
-	// Time is that of the failure or the rollback, or when all Pods were ready. EndTime is when a later version followed. Both can be zero.
-	Time, EndTime metav1.Time
+	// Time is that of the failure or the rollback, or when all Pods were ready. It can be zero.
+	Time metav1.Time
 	// IsDown is true if the release has run, but none of the workload's Pods works now.
 	IsDown bool
 }
@@ -30,7 +30,7 @@ type Result struct {
 // Equal reports whether two Results are the same.
 func (r Result) Equal(other Result) bool {
 	isSameRelease := r.Digest == other.Digest && r.ChartVersion == other.ChartVersion
-	return isSameRelease && r.State == other.State && r.IsDown == other.IsDown && r.Time.Equal(&other.Time) && r.EndTime.Equal(&other.EndTime)
+	return isSameRelease && r.State == other.State && r.IsDown == other.IsDown && r.Time.Equal(&other.Time)
 }
 
 // byGravity lists the states that a Result can have, the gravest first.
@@ -47,24 +47,31 @@ func ListResults(u *candorv1alpha1.ImageUpdate) []Result {
 		case r.State == candorv1alpha1.RolloutFailed:
 			result.Time = r.FailureTime
 			results = append(results, result)
-		case r.State == candorv1alpha1.RolloutRunning && (r.EndTime.IsZero() || !hasGoneBack(u, r)):
-			result.Time, result.EndTime, result.IsDown = r.ReadyTime, r.EndTime, !r.OutageTime.IsZero()
+		case r.State == candorv1alpha1.RolloutRunning && (r.EndTime.IsZero() || !HasGoneBack(u, r)):
+			result.Time, result.IsDown = r.ReadyTime, !r.OutageTime.IsZero()
 			results = append(results, result)
 		}
 	}
 
 	for i := range u.Status.Candidates {
 		c := &u.Status.Candidates[i]
-		when, isTakenBack := findTakingBack(u, c)
-		if r := releaseOfCandidate(c); isTakenBack && isNewImage(u, r) && !hasRunSince(u, r, when) {
+		if when, isTakenBack := FindTakingBack(u, c); isTakenBack {
+			r := releaseOfCandidate(c)
 			results = append(results, Result{Digest: r.digest, ChartVersion: r.chartVersion, State: candorv1alpha1.RolloutTakenBack, Time: when})
 		}
 	}
 	return results
 }
 
-// findTakingBack returns the time of a candidate's rollback or revert, which can be zero. The boolean is false if there was neither.
-func findTakingBack(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) (metav1.Time, bool) {
+// FindTakingBack returns the time of a candidate's rollback or revert, which can be zero. The boolean is false if there was neither, or if
+// a user has taken the release after all.
+func FindTakingBack(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) (metav1.Time, bool) {
+	r := releaseOfCandidate(c)
+	when, isUndone := findUndoing(u, c)
+	return when, isUndone && isNewImage(u, r) && !hasRunSince(u, r, when)
+}
+
+func findUndoing(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) (metav1.Time, bool) {
 	if c.Rollback != nil {
 		return c.Rollback.Time, true
 	}
@@ -123,15 +130,10 @@ func HasID(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, id string
 	})
 }
 
-// ListOutcomes returns what Git has shown about u's candidate in other clusters.
-func ListOutcomes(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) []candorv1alpha1.ClusterOutcome {
-	outcomes := slices.Clone(ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).OtherOutcomes)
-	return slices.DeleteFunc(outcomes, func(o candorv1alpha1.ClusterOutcome) bool { return !HasID(u, c, o.Release) })
-}
-
 // IsResult reports whether another cluster's outcome matters even to an update that does not wait for that cluster.
 func IsResult(o candorv1alpha1.ClusterOutcome) bool {
-	return slices.Contains(byGravity, candorv1alpha1.RolloutState(o.State))
+	isInterrupted := o.State == candorv1alpha1.StagingRunning && o.Time.IsZero()
+	return slices.Contains(byGravity, candorv1alpha1.RolloutState(o.State)) && !isInterrupted
 }
 
 // ListDigests returns the digests of the images that u's candidate would deploy.
@@ -193,8 +195,8 @@ func findGravest(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, wit
 			}
 		}
 	}
-	for _, o := range ListOutcomes(u, c) {
-		if IsResult(o) {
+	for _, o := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).OtherOutcomes {
+		if IsResult(o) && HasID(u, c, o.Release) {
 			found = append(found, candorv1alpha1.RolloutResult{
 				State: candorv1alpha1.RolloutState(o.State), OtherNamespace: true, Cluster: o.Cluster, URL: o.URL, Time: o.Time,
 			})

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
@@ -48,11 +49,11 @@ func awaitsRevert(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool
 		return false
 	}
 	merged, isMerged := findMerged(u)
-	return isMerged && merged.isSame(releaseOf(r)) && hasGoneBack(u, r)
+	return isMerged && merged.isSame(releaseOf(r)) && HasGoneBack(u, r)
 }
 
-// hasGoneBack reports whether the container of an ended rollout has u's image again.
-func hasGoneBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
+// HasGoneBack reports whether the container of an ended rollout has u's image again.
+func HasGoneBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
 	return slices.Contains(u.Spec.Containers, r.Container) && !isDeployedTo(u, r.Container, "")
 }
 
@@ -97,6 +98,13 @@ func isReverted(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
 func IsDeployed(u *candorv1alpha1.ImageUpdate, version string) bool {
 	lacksVersion := func(c candorv1alpha1.AffectedContainer) bool { return !isDeployedTo(u, c, version) }
 	return version != "" && len(u.Spec.Containers) > 0 && !slices.ContainsFunc(u.Spec.Containers, lacksVersion)
+}
+
+// AwaitsDeployment reports whether one of u's containers has yet to get a version. Pods and Jobs get no new image.
+func AwaitsDeployment(u *candorv1alpha1.ImageUpdate, version string) bool {
+	return slices.ContainsFunc(u.Spec.Containers, func(c candorv1alpha1.AffectedContainer) bool {
+		return c.Kind != reader.PodKind && c.Kind != jobKind && !isDeployedTo(u, c, version)
+	})
 }
 
 // ListDeployed returns the digests of the candidates that are in the cluster now, sorted.

@@ -4,8 +4,9 @@
 package staging
 
 import (
+	"cmp"
 	"slices"
-	"time"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -47,14 +48,59 @@ func WithRead(u *candorv1alpha1.ImageUpdate, stored, read []candorv1alpha1.Clust
 	})
 
 	outcomes := slices.DeleteFunc(slices.Concat(stored, read), func(o candorv1alpha1.ClusterOutcome) bool {
-		return !slices.ContainsFunc(listCandidates(u), func(c *candorv1alpha1.Candidate) bool { return rollout.HasID(u, c, o.Release) })
+		return !slices.ContainsFunc(listCandidates(u), func(c *candorv1alpha1.Candidate) bool { return compare(u, c, o.ReleaseIdentity) != different })
 	})
-	slices.SortFunc(outcomes, func(a, b candorv1alpha1.ClusterOutcome) int { return CompareResults(resultOf(a), resultOf(b)) })
+
+	// If the list is full, it must keep u's own staging, and of that the slowest.
+	isOther := func(o candorv1alpha1.ClusterOutcome) bool { return !isOwn(HashOwner(u.Spec.Owner), o.OwnerHash) }
+	slices.SortFunc(outcomes, func(a, b candorv1alpha1.ClusterOutcome) int {
+		return cmp.Or(compareProgress(readOutcome(a), readOutcome(b)), cmp.Compare(a.SourceHash, b.SourceHash), cmp.Compare(a.Release, b.Release))
+	})
+	own := slices.DeleteFunc(slices.Clone(outcomes), isOther)
+	others := slices.DeleteFunc(outcomes, func(o candorv1alpha1.ClusterOutcome) bool { return !isOther(o) })
+	outcomes = slices.Concat(own, others)
 	return outcomes[:min(len(outcomes), candorv1alpha1.MaxOutcomes)]
 }
 
-func resultOf(o candorv1alpha1.ClusterOutcome) candorv1alpha1.StagingResult {
-	return candorv1alpha1.StagingResult{State: o.State, Cluster: o.Cluster, URL: o.URL, Trial: candorv1alpha1.Trial{StartTime: o.Time}}
+// readOutcomes returns the evidence from u's own staging in other clusters, by environment.
+func (f Facts) readOutcomes(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) map[string][]evidence {
+	byEnvironment := map[string][]evidence{}
+	for _, o := range recordOf(u).OtherOutcomes {
+		e := readOutcome(o)
+		e.likeness = compare(u, c, o.ReleaseIdentity)
+		if e.state == candorv1alpha1.StagingRunning || e.state == candorv1alpha1.StagingDown || e.isBad() {
+			e.deployTime = metav1.NewTime(f.Now).Rfc3339Copy()
+		}
+
+		isKnown := slices.Contains(byProgress, e.state) // a later version of Candor can write other states
+		if isKnown && e.likeness != different && ListsCluster(f.After, o.Cluster) && isOwn(HashOwner(u.Spec.Owner), o.OwnerHash) {
+			environment := o.Cluster + "/" + o.SourceHash
+			byEnvironment[environment] = append(byEnvironment[environment], e)
+		}
+	}
+
+	// A user can close one pull request, and deploy the version with another.
+	for environment, list := range byEnvironment {
+		byEnvironment[environment] = omitIfOthers(list, func(e evidence) bool { return !e.isDeployed() })
+	}
+	return byEnvironment
+}
+
+func readOutcome(o candorv1alpha1.ClusterOutcome) evidence {
+	return evidence{state: o.State, cluster: o.Cluster, url: o.URL, trial: o.Trial, hasLeft: o.Left, hasOwner: o.OwnerHash != ""}
+}
+
+// applyComparison returns the state of some evidence, once the pullrequest controller may have compared the two edits.
+func applyComparison(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, e evidence) candorv1alpha1.StagingState {
+	isOpen := e.state == candorv1alpha1.StagingMayBeShared || e.state == candorv1alpha1.StagingPending
+	switch comparison := FindComparison(u.Status.PullRequest, c, e.url); {
+	case !isOpen || comparison == nil:
+		return e.state
+	case comparison.Shared:
+		return candorv1alpha1.StagingShared
+	default:
+		return candorv1alpha1.StagingPending
+	}
 }
 
 // FindComparison returns nil until Candor has compared the edit for c with the pull request at an address. pr can be nil.
@@ -67,69 +113,111 @@ func FindComparison(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Cand
 	return nil
 }
 
-// DueOutcomes returns those of u's own outcomes whose state has changed since it was written. updates has the cluster's other
-// ImageUpdates, because one pull request can change several namespaces, and several images of a release.
-func DueOutcomes(u *candorv1alpha1.ImageUpdate, updates []candorv1alpha1.ImageUpdate) []candorv1alpha1.ClusterOutcome {
+// DueOutcomes returns those of u's own outcomes that must be written again. A pull request has an outcome for each release and source.
+// updates has the cluster's other ImageUpdates, because one source can serve several namespaces. after is that of u's own policy, and
+// can be nil.
+func DueOutcomes(u *candorv1alpha1.ImageUpdate, updates []candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) []candorv1alpha1.ClusterOutcome {
 	var due []candorv1alpha1.ClusterOutcome
-	for _, written := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Outcomes {
-		results := listMerged(u, written.URL, updates)
+	for _, written := range recordOf(u).Outcomes {
+		isShared := func(o candorv1alpha1.OwnOutcome) bool { return o.URL == written.URL && o.Release == written.Release }
+		list := listMerged(u, written.Release, updates)
 		for i := range updates {
-			if other := &updates[i]; other.UID != u.UID {
-				results = append(results, listMerged(other, written.URL, updates)...)
+			other := &updates[i]
+			if other.UID != u.UID && slices.ContainsFunc(recordOf(other).Outcomes, isShared) && SourceHash(other) == SourceHash(u) {
+				list = append(list, listMerged(other, written.Release, updates)...)
 			}
 		}
 
-		outcome := written.ClusterOutcome
-		outcome.State = candorv1alpha1.StagingUnknown // a result that has ended is withdrawn
-		outcome.Time = metav1.Time{}
-		if len(results) > 0 {
-			best := slices.MinFunc(results, CompareResults)
-			outcome.State = best.State
-			outcome.Time = best.Trial.StartTime
-		}
-
-		isUndeployed := len(results) == 0 && written.State == candorv1alpha1.StagingPending
-		if outcome.State != written.State && !isUndeployed {
+		outcome := withIdentity(u, withResult(written.ClusterOutcome, list))
+		isUndeployed := outcome.State == candorv1alpha1.StagingUnknown && written.State == candorv1alpha1.StagingPending
+		if !isUndeployed && isNews(written.ClusterOutcome, outcome, after) {
 			due = append(due, outcome)
 		}
 	}
 	return due
 }
 
-// listMerged returns what u's namespace shows about the release of a pull request, if u has an item for that.
-func listMerged(u *candorv1alpha1.ImageUpdate, url string, updates []candorv1alpha1.ImageUpdate) []candorv1alpha1.StagingResult {
-	outcomes := ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Outcomes
-	i := indexOf(outcomes, url)
-	if i < 0 {
-		return nil
+// withResult sets the state Unknown if there is no result, or none any more.
+func withResult(outcome candorv1alpha1.ClusterOutcome, list []evidence) candorv1alpha1.ClusterOutcome {
+	e := evidence{state: candorv1alpha1.StagingUnknown}
+	if len(list) > 0 {
+		e = findSlowest(list)
 	}
 
-	isMerged := func(digest, chartVersion string) bool {
-		return rollout.ReleaseID(digest, chartVersion) == outcomes[i].Release
+	outcome.State, outcome.Time = e.state, e.failureTime
+	outcome.Trial, outcome.Left = candorv1alpha1.Trial{}, false
+	switch {
+	case e.state != candorv1alpha1.StagingRunning:
+		// Only a version that works has a trial.
+	case e.trial == candorv1alpha1.Trial{}:
+		outcome.State = candorv1alpha1.StagingUnknown
+	default:
+		outcome.Time = e.trial.StartTime
+		outcome.Trial, outcome.Left = e.trial, e.hasLeft
 	}
-	withoutBriefRuns := func(result candorv1alpha1.StagingResult, end time.Time) candorv1alpha1.StagingResult {
-		if result.State == candorv1alpha1.StagingRunning && !end.IsZero() && end.Sub(result.Trial.StartTime.Time) < defaultHours*time.Hour {
-			return candorv1alpha1.StagingResult{State: candorv1alpha1.StagingUnknown} // a reader would go on counting
-		}
-		return result
-	}
-	results := awaitUnfinished(listRollouts(u, isMerged, withoutBriefRuns))
-
-	for _, r := range u.Status.Rollouts {
-		if isMerged(r.Digest, r.ChartVersion) {
-			results = append(results, listCompanionFailures(u, r.Version(), updates)...)
-		}
-	}
-	return results
+	return outcome
 }
 
-// listCompanionFailures returns the failures of the other images that u's deployer has given the same version.
-func listCompanionFailures(u *candorv1alpha1.ImageUpdate, version string, updates []candorv1alpha1.ImageUpdate) []candorv1alpha1.StagingResult {
+// isNews reports whether an outcome is worth an edit of the pull request that has another. An edit moves the pull request to the top of
+// the list that other clusters read, so a long trial is renewed ever more rarely. after is that of this cluster's policy, and can be nil.
+func isNews(written, outcome candorv1alpha1.ClusterOutcome, after *candorv1alpha1.Staging) bool {
+	before, now := readOutcome(written), readOutcome(outcome)
+	if written.State != outcome.State || written.Left != outcome.Left || !before.trial.StartTime.Equal(&now.trial.StartTime) {
+		return true
+	}
+
+	hasEnded := before.seenFor() < LengthOf(after) && now.seenFor() >= LengthOf(after)
+	return hasEnded || now.seenFor()-before.seenFor() >= max(rollout.RenewalTime, before.seenFor()/4)
+}
+
+// withIdentity adds what other clusters need to recognize the release and the environment.
+func withIdentity(u *candorv1alpha1.ImageUpdate, outcome candorv1alpha1.ClusterOutcome) candorv1alpha1.ClusterOutcome {
+	outcome.OwnerHash = HashOwner(u.Spec.Owner)
+	outcome.SourceHash = cmp.Or(outcome.SourceHash, SourceHash(u)) // another value would leave the earlier line behind
+
+	for i := range u.Status.Rollouts {
+		if identity := identityOfRollout(u, &u.Status.Rollouts[i]); identity.Release == outcome.Release {
+			outcome.ReleaseIdentity = identity
+		}
+	}
+
+	for _, c := range listCandidates(u) {
+		identity := IdentityOf(u, c)
+		if identity.Release != outcome.Release {
+			continue
+		}
+		if len(c.Companions) > 0 { // the trial covers them, and they have no outcome of their own
+			identity.ImageHashes = strings.Trim(identity.ImageHashes+","+HashImages(rollout.ListDigests(u, c)[1:]), ",")
+		}
+		outcome.ReleaseIdentity = identity
+	}
+	return outcome
+}
+
+// listMerged returns what u's namespace shows about a release.
+func listMerged(u *candorv1alpha1.ImageUpdate, release string, updates []candorv1alpha1.ImageUpdate) []evidence {
+	list := readRollouts(u, func(identity candorv1alpha1.ReleaseIdentity) likeness {
+		if identity.Release == release {
+			return same
+		}
+		return different
+	})
+
+	for _, r := range u.Status.Rollouts {
+		if rollout.ReleaseID(r.Digest, r.ChartVersion) == release {
+			return selectRelevant(append(list, listCompanions(u, r.Version(), updates)...))
+		}
+	}
+	return selectRelevant(list)
+}
+
+// listCompanions returns the failures of the other images that u's deployer has given the same version. Their crashes interrupt u's trial.
+func listCompanions(u *candorv1alpha1.ImageUpdate, version string, updates []candorv1alpha1.ImageUpdate) []evidence {
 	if !imageupdate.IsInRelease(u) && imageupdate.KindOf(u) != candorv1alpha1.SearchChart {
 		return nil
 	}
 
-	var failures []candorv1alpha1.StagingResult
+	var list []evidence
 	for i := range updates {
 		other := &updates[i]
 		if other.Namespace != u.Namespace || other.UID == u.UID || SourceHash(other) != SourceHash(u) {
@@ -137,15 +225,9 @@ func listCompanionFailures(u *candorv1alpha1.ImageUpdate, version string, update
 		}
 		for _, r := range other.Status.Rollouts {
 			if r.State == candorv1alpha1.RolloutFailed && r.Version() == version {
-				failures = append(failures, candorv1alpha1.StagingResult{State: candorv1alpha1.StagingFailed, Trial: candorv1alpha1.Trial{StartTime: r.FailureTime}})
+				list = append(list, evidence{state: candorv1alpha1.StagingFailed, likeness: part, failureTime: r.FailureTime})
 			}
 		}
 	}
-	return failures
-}
-
-// AwaitsEnd reports whether u has written a failure whose workload is gone, so that the failure is about to end.
-func AwaitsEnd(u *candorv1alpha1.ImageUpdate) bool {
-	isEnding := func(r candorv1alpha1.Rollout) bool { return !r.DeletionTime.IsZero() }
-	return u.Status.PullRequest != nil && len(u.Status.PullRequest.Outcomes) > 0 && slices.ContainsFunc(u.Status.Rollouts, isEnding)
+	return list
 }

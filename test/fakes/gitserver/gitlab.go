@@ -163,11 +163,12 @@ func (g gitLab) createMergeRequest(r *http.Request, _ http.Header) (int, any) {
 
 func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 	p, in := g.pull(r), decode[map[string]string](r)
-	if p == nil {
+	switch {
+	case p == nil:
 		return http.StatusNotFound, "404 Not found"
-	} else if len(in["description"]) > 1<<20 {
+	case len(in["description"]) > 1<<20:
 		return http.StatusBadRequest, object{"message": object{"description": []string{"is too long"}}}
-	} else if p.State != "merged" {
+	case p.State != "merged":
 		p.State = cmp.Or(map[string]string{"close": "closed", "reopen": "open"}[in["state_event"]], p.State)
 	}
 	p.Body = cmp.Or(in["description"], p.Body)

@@ -182,6 +182,11 @@ spec:
                     maxLength: 128
                     type: string
                 type: object
+              owner:
+                description: owner is the owner that all Findings of the containers
+                  have, or last had. Only that owner's staging decides about the update.
+                maxLength: 63
+                type: string
               policy:
                 description: policy is the name of the SignalPolicy whose spec.fixes
                   applies, or last applied.
@@ -304,8 +309,8 @@ spec:
                 properties:
                   action:
                     description: |-
-                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, Mitigate, ChangeRelease, ChangeResource,
-                      ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
+                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, CopyTag, Restart, AwaitFix, Mitigate, ChangeRelease,
+                      ChangeResource, ApproveInstallPlan, UpdateOperator, UpdateInstallation or UpdateAddOn.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -822,6 +827,12 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    imageHashes:
+                      description: imageHashes identifies the image of each platform
+                        if the digest is that of an index. This field is internal
+                        to Candor.
+                      maxLength: 512
+                      type: string
                     message:
                       description: message explains the verdict.
                       maxLength: 512
@@ -1152,16 +1163,62 @@ spec:
                       description: stagingResult is set if the policy's fixes.after
                         applies, or if another environment waits for the candidate.
                       properties:
+                        alike:
+                          description: alike is true if staging has the version under
+                            another digest. Its failure counts, but its trial proves
+                            nothing.
+                          type: boolean
+                        cause:
+                          description: |-
+                            cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                            nothing but time is missing, or if staging has shown nothing.
+                          maxLength: 64
+                          type: string
                         cluster:
                           description: cluster is the name of the staging cluster
                             that decides the state. This field is unset if a namespace
                             decides it.
                           maxLength: 253
                           type: string
+                        deployTime:
+                          description: deployTime is the time when Candor first saw
+                            the version in staging.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        mayBeOtherTeam:
+                          description: mayBeOtherTeam is true if there are several
+                            staging environments, and Candor cannot compare the owners
+                            of this one and the workload.
+                          type: boolean
                         otherNamespace:
                           description: otherNamespace is never set. This field is
                             internal to Candor.
                           type: boolean
+                        podTrial:
+                          description: podTrial is the trial in the staging namespaces
+                            where no ImageUpdate has seen the rollout. This field
+                            is internal to Candor.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
                         release:
                           description: release is never set. This field is internal
                             to Candor.
@@ -1184,22 +1241,32 @@ spec:
                           type: string
                         time:
                           description: time is the earliest time when the trial can
-                            end. This field is set only in the state OnTrial.
+                            end. This field is unset if no trial is under way.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         trial:
-                          description: trial is the time for which staging has run
-                            the version.
+                          description: trial is the shortest trial in staging. It
+                            stays after staging has moved on.
                           properties:
-                            startTime:
-                              description: startTime is the time since which all workloads
-                                have worked with the version.
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
                               format: date-time
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
-                          required:
-                          - startTime
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
                           type: object
                         url:
                           description: url is the address of staging's pull request.
@@ -2083,6 +2150,12 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  imageHashes:
+                    description: imageHashes identifies the image of each platform
+                      if the digest is that of an index. This field is internal to
+                      Candor.
+                    maxLength: 512
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
@@ -2412,16 +2485,62 @@ spec:
                     description: stagingResult is set if the policy's fixes.after
                       applies, or if another environment waits for the candidate.
                     properties:
+                      alike:
+                        description: alike is true if staging has the version under
+                          another digest. Its failure counts, but its trial proves
+                          nothing.
+                        type: boolean
+                      cause:
+                        description: |-
+                          cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                          nothing but time is missing, or if staging has shown nothing.
+                        maxLength: 64
+                        type: string
                       cluster:
                         description: cluster is the name of the staging cluster that
                           decides the state. This field is unset if a namespace decides
                           it.
                         maxLength: 253
                         type: string
+                      deployTime:
+                        description: deployTime is the time when Candor first saw
+                          the version in staging.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      mayBeOtherTeam:
+                        description: mayBeOtherTeam is true if there are several staging
+                          environments, and Candor cannot compare the owners of this
+                          one and the workload.
+                        type: boolean
                       otherNamespace:
                         description: otherNamespace is never set. This field is internal
                           to Candor.
                         type: boolean
+                      podTrial:
+                        description: podTrial is the trial in the staging namespaces
+                          where no ImageUpdate has seen the rollout. This field is
+                          internal to Candor.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
                       release:
                         description: release is never set. This field is internal
                           to Candor.
@@ -2444,22 +2563,32 @@ spec:
                         type: string
                       time:
                         description: time is the earliest time when the trial can
-                          end. This field is set only in the state OnTrial.
+                          end. This field is unset if no trial is under way.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       trial:
-                        description: trial is the time for which staging has run the
-                          version.
+                        description: trial is the shortest trial in staging. It stays
+                          after staging has moved on.
                         properties:
-                          startTime:
-                            description: startTime is the time since which all workloads
-                              have worked with the version.
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
                             format: date-time
                             pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                             type: string
-                        required:
-                        - startTime
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
                         type: object
                       url:
                         description: url is the address of staging's pull request.
@@ -2926,9 +3055,36 @@ spec:
                           description: cluster is the name of the cluster.
                           maxLength: 253
                           type: string
+                        imageHashes:
+                          description: imageHashes identifies the images that the
+                            release contains, such as that of each platform. This
+                            field is internal to Candor.
+                          maxLength: 512
+                          type: string
+                        left:
+                          description: left is true if the workloads no longer have
+                            the version, so that the trial cannot grow.
+                          type: boolean
+                        nameHashes:
+                          description: nameHashes identifies the version with the
+                            last part of the repository. This field is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
+                        ownerHash:
+                          description: ownerHash identifies the owner of the workloads,
+                            if they have one. This field is internal to Candor.
+                          maxLength: 64
+                          type: string
                         release:
-                          description: release identifies the version and its image.
-                            The format is internal to Candor.
+                          description: release identifies the digest, and the version
+                            of a chart. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        sourceHash:
+                          description: sourceHash identifies the directory in Git
+                            from which the workloads are deployed. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
                         state:
@@ -2943,6 +3099,28 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        trial:
+                          description: trial is set in the state Running.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
                         url:
                           description: url is the address of the pull request.
                           maxLength: 2048
@@ -3051,14 +3229,41 @@ spec:
                           description: cluster is the name of the cluster.
                           maxLength: 253
                           type: string
+                        imageHashes:
+                          description: imageHashes identifies the images that the
+                            release contains, such as that of each platform. This
+                            field is internal to Candor.
+                          maxLength: 512
+                          type: string
+                        left:
+                          description: left is true if the workloads no longer have
+                            the version, so that the trial cannot grow.
+                          type: boolean
+                        nameHashes:
+                          description: nameHashes identifies the version with the
+                            last part of the repository. This field is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
                         otherNamespace:
                           description: otherNamespace marks a stored item that belongs
                             in otherOutcomes or comparisons. This field is internal
                             to Candor.
                           type: boolean
+                        ownerHash:
+                          description: ownerHash identifies the owner of the workloads,
+                            if they have one. This field is internal to Candor.
+                          maxLength: 64
+                          type: string
                         release:
-                          description: release identifies the version and its image.
-                            The format is internal to Candor.
+                          description: release identifies the digest, and the version
+                            of a chart. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        sourceHash:
+                          description: sourceHash identifies the directory in Git
+                            from which the workloads are deployed. This field is internal
+                            to Candor.
                           maxLength: 64
                           type: string
                         state:
@@ -3073,6 +3278,28 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        trial:
+                          description: trial is set in the state Running.
+                          properties:
+                            interrupted:
+                              description: interrupted is true if repeated crashes,
+                                a failed run or an outage have ended an earlier trial.
+                              type: boolean
+                            seenTime:
+                              description: seenTime is a time at which Candor has
+                                seen the version work. Candor renews it every 6 hours,
+                                and when a wait can end.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            startTime:
+                              description: startTime is the time since which the version
+                                has worked. This field is unset until it works, and
+                                after each interruption.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
                         url:
                           description: url is the address of the pull request.
                           maxLength: 2048
@@ -3335,6 +3562,12 @@ spec:
                       then follow this tag.
                     maxLength: 128
                     type: string
+                  stagingVersion:
+                    description: stagingVersion is the newer version that staging
+                      had at the time of the search. Another one causes a search at
+                      once.
+                    maxLength: 128
+                    type: string
                   variantTag:
                     description: |-
                       variantTag is a newer tag that differs from the running one in a v, in the number of parts or in the numbers of its suffix, such as
@@ -3486,6 +3719,30 @@ spec:
                       description: tag is the tag of the new image.
                       maxLength: 128
                       type: string
+                    trial:
+                      description: trial is the time for which Candor has seen the
+                        version work. Candor renews it only if another environment
+                        can wait for it.
+                      properties:
+                        interrupted:
+                          description: interrupted is true if repeated crashes, a
+                            failed run or an outage have ended an earlier trial.
+                          type: boolean
+                        seenTime:
+                          description: seenTime is a time at which Candor has seen
+                            the version work. Candor renews it every 6 hours, and
+                            when a wait can end.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        startTime:
+                          description: startTime is the time since which the version
+                            has worked. This field is unset until it works, and after
+                            each interruption.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
                   required:
                   - container
                   - digest
@@ -4061,6 +4318,12 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  imageHashes:
+                    description: imageHashes identifies the image of each platform
+                      if the digest is that of an index. This field is internal to
+                      Candor.
+                    maxLength: 512
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
@@ -4390,16 +4653,62 @@ spec:
                     description: stagingResult is set if the policy's fixes.after
                       applies, or if another environment waits for the candidate.
                     properties:
+                      alike:
+                        description: alike is true if staging has the version under
+                          another digest. Its failure counts, but its trial proves
+                          nothing.
+                        type: boolean
+                      cause:
+                        description: |-
+                          cause is NotDeployed, NotStarted, Crashes, NotSeen, Left, OtherDigest, OtherVersions or InvalidSelector. This field is unset if
+                          nothing but time is missing, or if staging has shown nothing.
+                        maxLength: 64
+                        type: string
                       cluster:
                         description: cluster is the name of the staging cluster that
                           decides the state. This field is unset if a namespace decides
                           it.
                         maxLength: 253
                         type: string
+                      deployTime:
+                        description: deployTime is the time when Candor first saw
+                          the version in staging.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      mayBeOtherTeam:
+                        description: mayBeOtherTeam is true if there are several staging
+                          environments, and Candor cannot compare the owners of this
+                          one and the workload.
+                        type: boolean
                       otherNamespace:
                         description: otherNamespace is never set. This field is internal
                           to Candor.
                         type: boolean
+                      podTrial:
+                        description: podTrial is the trial in the staging namespaces
+                          where no ImageUpdate has seen the rollout. This field is
+                          internal to Candor.
+                        properties:
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        type: object
                       release:
                         description: release is never set. This field is internal
                           to Candor.
@@ -4422,22 +4731,32 @@ spec:
                         type: string
                       time:
                         description: time is the earliest time when the trial can
-                          end. This field is set only in the state OnTrial.
+                          end. This field is unset if no trial is under way.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       trial:
-                        description: trial is the time for which staging has run the
-                          version.
+                        description: trial is the shortest trial in staging. It stays
+                          after staging has moved on.
                         properties:
-                          startTime:
-                            description: startTime is the time since which all workloads
-                              have worked with the version.
+                          interrupted:
+                            description: interrupted is true if repeated crashes,
+                              a failed run or an outage have ended an earlier trial.
+                            type: boolean
+                          seenTime:
+                            description: seenTime is a time at which Candor has seen
+                              the version work. Candor renews it every 6 hours, and
+                              when a wait can end.
                             format: date-time
                             pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                             type: string
-                        required:
-                        - startTime
+                          startTime:
+                            description: startTime is the time since which the version
+                              has worked. This field is unset until it works, and
+                              after each interruption.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
                         type: object
                       url:
                         description: url is the address of staging's pull request.

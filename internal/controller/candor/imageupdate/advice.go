@@ -99,7 +99,9 @@ func (r *Reconciler) adviseWithoutOffer(ctx context.Context, p *progress, owner 
 	if err != nil {
 		return nil, err
 	}
-	return imageupdate.AdviseWithoutOffer(u, imageupdate.Situation{Needs: needs, Owner: owner, IsSearched: hasNoBetterImage(p)}), nil
+	return imageupdate.AdviseWithoutOffer(u, imageupdate.Situation{
+		Needs: needs, Owner: owner, IsSearched: hasNoBetterImage(p), MissingTag: p.missingTag,
+	}), nil
 }
 
 // adviseRestart returns nil unless the workloads already name the offered image.

@@ -37,11 +37,11 @@ func TestAnObsoleteImageUpdateOutlastsItsRetentionWhileItObjects(t *testing.T) {
 	r.assemble(nil)
 	g.Expect(r.scans.slots.restore(t.Context())).To(Succeed())
 
-	g.Expect(r.retire(t.Context(), u)).To(HaveField("Gone", false))
+	g.Expect(r.retire(t.Context(), u, nil)).To(HaveField("Gone", false))
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(u), u)).To(Succeed())
 
 	t.Log("and is deleted once the pull request has ended")
 	u.Status.PullRequest.Judgments = nil
-	g.Expect(r.retire(t.Context(), u)).To(HaveField("Gone", true))
+	g.Expect(r.retire(t.Context(), u, nil)).To(HaveField("Gone", true))
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(u), u)).To(Satisfy(apierrors.IsNotFound))
 }

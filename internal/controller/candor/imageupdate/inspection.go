@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/scan"
+	"github.com/candor-dev/candor/internal/fixes/staging"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -98,6 +99,7 @@ func (in inspector) inspect(
 		}
 		if c.Chart == nil {
 			stated := read[changes[0].To].Source
+			c.ImageHashes = staging.HashImages(read[changes[0].To].Digests)
 			c.Source = imageupdate.ParseSource(stated.Address)
 			c.StatesOwnVersion = imageupdate.IsOwnVersion(stated.Version, c.Tag)
 		}

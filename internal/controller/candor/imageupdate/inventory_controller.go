@@ -74,6 +74,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		} else { // the policy stays, so that an open pull request can be closed
 			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy, ClusterPolicy: current.Spec.ClusterPolicy}
 			spec.Provider = current.Spec.Provider
+			spec.Owner = current.Spec.Owner
 		}
 		spec.FormerContainers = rollout.ListFormer(&current.Spec, spec.Containers)
 		delete(desired, current.Name)

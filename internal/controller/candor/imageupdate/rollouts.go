@@ -10,6 +10,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
@@ -19,6 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -41,6 +43,7 @@ type podReader struct {
 	*Sources
 	cached  ctrlcache.Cache
 	workers *workers
+	origins *origins.Reader
 
 	// changes maps the UID of an ImageUpdate to a map from each container with a changed Pod to the number of that change. A stored
 	// map is never modified. mu is held to replace one.
@@ -72,7 +75,7 @@ type reading struct {
 
 // record updates u's rollouts, and returns the time until the next reading, or zero. No proposal depends on them, so an error only keeps
 // the previous record.
-func (r *podReader) record(ctx context.Context, u *candorv1alpha1.ImageUpdate) time.Duration {
+func (r *podReader) record(ctx context.Context, u *candorv1alpha1.ImageUpdate, renewal rollout.Renewal) time.Duration {
 	for c, cause := range r.listUnread(ctx, u) {
 		key := unreadKey{observationKey{u.UID, c}, cause}
 		if _, isNoted := r.observations.Get(key); !isNoted {
@@ -89,7 +92,7 @@ func (r *podReader) record(ctx context.Context, u *candorv1alpha1.ImageUpdate) t
 			continue
 		}
 
-		o, err := r.observe(ctx, u, c, changes[c], maxAge)
+		o, err := r.observe(ctx, u, c, changes[c], maxAge, renewal)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "Failed to read the Pods of a workload", "workload", c.Kind+"/"+c.Name)
 			next = lifecycle.Earliest(next, blockedRecheck)
@@ -101,28 +104,52 @@ func (r *podReader) record(ctx context.Context, u *candorv1alpha1.ImageUpdate) t
 			next = lifecycle.Earliest(next, lifecycle.UntilTime(o.Time.Add(interval), now))
 		}
 	}
+
+	for _, end := range renewal.Ends {
+		if end.After(now) {
+			next = lifecycle.Earliest(next, lifecycle.UntilTime(end, now))
+		}
+	}
 	return next
 }
 
-// observe returns the latest reading of a container, unless that is older than the numbered change or than maxAge. Both can be zero.
+// observe returns the latest reading of a container, unless that is older than the numbered change, than maxAge or than the end of a
+// trial. The change and maxAge can be zero.
 func (r *podReader) observe(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer, change int, maxAge time.Duration,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer, change int, maxAge time.Duration, renewal rollout.Renewal,
 ) (*rollout.Observation, error) {
 	key, retry := observationKey{u.UID, c}, u.Annotations[candorv1alpha1.AnnotationRetry]
 	if cached, isCached := r.observations.Get(key); isCached {
 		last := cached.(reading)
 		maxAge = last.MaxAge(maxAge)
-		isExpired := maxAge > 0 && r.Clock.Since(last.Time) >= maxAge
+		isExpired := (maxAge > 0 && r.Clock.Since(last.Time) >= maxAge) || renewal.HasEndBetween(last.Time, r.Clock.Now())
+		isExpired = isExpired || (renewal.IsAwaited && !last.Renewal.IsAwaited) // it lacks the rest of a release
 		if !isExpired && last.change >= change && last.generation == u.Generation && last.retry == retry {
-			return last.Observation, nil
+			o := *last.Observation
+			o.Renewal = renewal
+			return &o, nil
 		}
 	}
 
 	o, err := r.read(ctx, u, u.Namespace, c)
-	if err == nil {
-		r.observations.Add(key, reading{o, u.Generation, retry, change}, observationTTL)
+	if err == nil && renewal.IsAwaited && rollout.NeedsRelease(u, o) {
+		err = r.Cluster.ObserveRelease(ctx, u.Namespace, o, func(workload reader.Ref) (bool, error) { return r.isDeployedWith(ctx, u, workload) })
 	}
-	return o, err
+	if err != nil {
+		return nil, err
+	}
+
+	o.Renewal = renewal
+	r.observations.Add(key, reading{o, u.Generation, retry, change}, observationTTL)
+	return o, nil
+}
+
+// isDeployedWith reports whether the resource that deploys u's workloads also deploys another one.
+func (r *podReader) isDeployedWith(ctx context.Context, u *candorv1alpha1.ImageUpdate, workload reader.Ref) (bool, error) {
+	other := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace}}
+	other.Spec.Containers = []candorv1alpha1.AffectedContainer{{Kind: workload.Kind, Name: workload.Name}}
+	origin, err := r.origins.Status(ctx, other)
+	return err == nil && imageupdate.OriginKey(origin) == imageupdate.OriginKey(u.Status.Origin), err
 }
 
 // read requests a workload and its Pods. The namespace can be another than u's.

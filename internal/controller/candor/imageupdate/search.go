@@ -184,7 +184,7 @@ func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, 
 func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *candorv1alpha1.RegistryCheck {
 	return &candorv1alpha1.RegistryCheck{
 		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(kind, p.u, p.settings),
-		NetworkHash: p.settings.NetworkHash,
+		NetworkHash: p.settings.NetworkHash, StagingVersion: p.settings.StagingVersion,
 	}
 }
 

@@ -68,7 +68,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 				builder.WithPredicates(affectsRelease)).
 			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.witnesses.listReaders),
 				builder.WithPredicates(resultsChanged)).
-			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.staging.listFollowers), builder.WithPredicates(stagingChanged)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.staging.listAffected), builder.WithPredicates(stagingChanged)).
 			WatchesRawSource(source.Func(r.watchScanReports)).
 			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
 				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,
@@ -91,10 +91,11 @@ func (r *Reconciler) assemble(cached ctrlcache.Cache) {
 	r.releases = releases{client: r.Client}
 	r.witnesses = witnesses{cached: cached}
 	r.pods = &podReader{
-		Sources: sources, cached: cached, workers: &r.workers, changes: newCache(maxCachedOrigins), observations: newCache(maxCachedOrigins),
+		Sources: sources, cached: cached, workers: &r.workers, origins: r.Origins,
+		changes: newCache(maxCachedOrigins), observations: newCache(maxCachedOrigins),
 	}
 	r.running = runningImages{Sources: sources, releases: r.releases, cache: newCache(maxCachedNamespaces)}
-	r.staging = stagingReader{Sources: sources, cached: cached, running: r.running, cluster: r.ClusterName, surveys: newCache(maxCachedNamespaces)}
+	r.staging = stagingReader{Sources: sources, cached: cached, running: r.running, cluster: r.ClusterName, surveys: newCache(maxCachedOrigins)}
 	r.registries = registries{client: r.Registry, secrets: r.Secrets, workloads: r.workloads}
 	r.inspector = inspector{registries: r.registries, platforms: r.Platforms, clock: r.Clock, obstacles: newCache(maxCachedOrigins)}
 	r.judge = judge{Sources: sources, releases: r.releases}

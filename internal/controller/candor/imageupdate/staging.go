@@ -7,13 +7,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	lru "k8s.io/apimachinery/pkg/util/cache"
-	"k8s.io/apimachinery/pkg/util/sets"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -29,21 +30,17 @@ import (
 )
 
 const (
-	// indexImage indexes ImageUpdates by the last part of each repository that they can change.
+	// indexImage indexes ImageUpdates by the last part of their repository, and by the digests that they know.
 	indexImage = "image"
 	// surveyTTL is how long all ImageUpdates share one reading of the Pods in staging.
 	surveyTTL = 15 * time.Minute
 )
 
 func imageKeys(u *candorv1alpha1.ImageUpdate) []string {
-	names := sets.New(path.Base(u.Spec.Image.Repository))
-	for _, c := range u.Status.Candidates {
-		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
-			names.Insert(path.Base(change.From.Repository))
-		}
-	}
-	return sets.List(names)
+	return append(staging.ListDigests(u), path.Base(u.Spec.Image.Repository))
 }
+
+type surveyKey struct{ provider, namespace, ownerLabel, owner string }
 
 // stagingReader gives the candidates what staging has shown about them.
 type stagingReader struct {
@@ -52,20 +49,25 @@ type stagingReader struct {
 	running runningImages
 	// cluster is the name of this cluster. It can be empty.
 	cluster string
-	// surveys maps a provider and the names of some namespaces to their *rollout.Survey.
+	// surveys maps surveyKeys to *rollout.Surveys.
 	surveys *lru.LRUExpireCache
 }
 
-// findStagingVersion lets a search keep the version that staging has, even if many releases have followed it.
+// findStagingVersion lets a search keep the version that staging has, even if many releases have followed it. A version that staging
+// has taken since the last search makes the next one due, so that no earlier candidate overtakes it.
 func (r stagingReader) findStagingVersion(ctx context.Context, p *progress) error {
-	if p.settings.After == nil || !isSearchDue(p.u, p.settings, r.Clock.Now()) {
-		return nil
-	}
 	facts, err := r.readFacts(ctx, p)
-	if facts != nil {
-		p.settings.StagingVersion = facts.FindVersion(p.u)
+	if facts == nil {
+		return err
 	}
-	return err
+
+	version, last := facts.FindVersion(p.u), p.u.Status.RegistryCheck
+	p.settings.StagingVersion = version
+	isNew := version != "" && last != nil && last.StagingVersion != version && imageupdate.FindVersion(p.u, version) == nil
+	if now := metav1.NewTime(r.Clock.Now()).Rfc3339Copy(); isNew && now.Before(&last.NextTime) {
+		last.NextTime = now
+	}
+	return nil
 }
 
 // apply sets the stagingResult of each candidate, and withdraws an offer that must wait.
@@ -83,12 +85,20 @@ func (r stagingReader) apply(ctx context.Context, p *progress) error {
 	if end := facts.Apply(u); !end.IsZero() {
 		p.recheck = lifecycle.Earliest(p.recheck, lifecycle.UntilTime(end, now))
 	}
-	isUnannounced := len(facts.Witnesses) == 0 || imageupdate.StagingStateOf(imageupdate.Awaited(&u.Status)) == candorv1alpha1.StagingUnknown
-	if facts.Survey != nil && imageupdate.AwaitsStaging(imageupdate.Awaited(&u.Status)) && isUnannounced { // only the Pods can show a change
-		p.recheck = lifecycle.Earliest(p.recheck, surveyTTL)
+	if awaited := imageupdate.Awaited(&u.Status); imageupdate.AwaitsStaging(awaited) && facts.DependsOnPods(u, awaited) {
+		p.recheck = lifecycle.Earliest(p.recheck, surveyTTL) // nothing announces a change to the Pods
 	}
+	p.missingTag = imageupdate.FindMissingTag(u, facts.FindRunning(u), p.settings.Scope)
 	imageupdate.WithdrawWaiting(&u.Status)
 	return nil
+}
+
+// planRenewal returns when u must renew its trials for the environments that follow it. after can be nil.
+func (r stagingReader) planRenewal(ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) rollout.Renewal {
+	if len(u.Status.Rollouts) == 0 {
+		return rollout.Renewal{}
+	}
+	return staging.RenewalFor(u, r.listFollowers(ctx, u), after)
 }
 
 // readFacts returns nil if the update waits for no staging.
@@ -98,72 +108,75 @@ func (r stagingReader) readFacts(ctx context.Context, p *progress) (*staging.Fac
 		return nil, nil
 	}
 	namespaces, err := r.listNamespaces(ctx, u.Namespace, after)
-	if err != nil || slices.Contains(namespaces, u.Namespace) {
+	if _, isStaging := namespaces[u.Namespace]; err != nil || isStaging {
+		return nil, err
+	}
+	ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
+	if err != nil {
 		return nil, err
 	}
 
-	facts := &staging.Facts{After: after, Now: r.Clock.Now()}
+	facts := &staging.Facts{After: after, Now: r.Clock.Now(), Surveys: map[string]*rollout.Survey{}}
 	facts.Witnesses = slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool {
-		_, isStaging := slices.BinarySearch(namespaces, other.Namespace)
-		return !isStaging || !staging.IsRelated(u, other)
+		_, isStaging := namespaces[other.Namespace]
+		return !isStaging
 	})
-	if facts.NeedsSurvey(u) {
-		facts.Survey, err = r.survey(ctx, u, namespaces)
+
+	for name, namespaceLabels := range namespaces {
+		facts.Surveys[name], err = r.survey(ctx, u, surveyKey{imageupdate.ProviderOf(u), name, ownerLabel, namespaceLabels[ownerLabel]})
+		if err != nil {
+			return nil, err
+		}
 	}
-	return facts, err
+	return facts, nil
 }
 
-// listNamespaces returns the staging namespaces that a namespace may learn from, sorted. They can include itself.
-func (r stagingReader) listNamespaces(ctx context.Context, namespace string, after *candorv1alpha1.Staging) ([]string, error) {
-	if after.NamespaceSelector == nil {
-		return nil, nil
+// listNamespaces returns the labels of the staging namespaces that a namespace may learn from. They can include itself. An invalid
+// selector selects none.
+func (r stagingReader) listNamespaces(ctx context.Context, namespace string, after *candorv1alpha1.Staging) (map[string]labels.Set, error) {
+	selector, invalid := metav1.LabelSelectorAsSelector(after.NamespaceSelector)
+	if after.NamespaceSelector == nil || invalid != nil {
+		return nil, nil //nolint:nilerr // package staging holds each update back, and says why
 	}
 	all, err := cache.ListNamespaceLabels(ctx, r.Client)
 	if err != nil {
 		return nil, fmt.Errorf("listing the staging namespaces: %w", err)
 	}
 
-	var selected []string
-	selects, learnsFrom := staging.Selector(after), witnesses{r.cached}.joinedTo(ctx, namespace)
-	for name, namespaceLabels := range all {
-		if selects.Matches(namespaceLabels) && learnsFrom(name) {
-			selected = append(selected, name)
-		}
-	}
-	slices.Sort(selected)
-	return selected, nil
+	learnsFrom := witnesses{r.cached}.joinedTo(ctx, namespace)
+	maps.DeleteFunc(all, func(name string, set labels.Set) bool { return !selector.Matches(set) || !learnsFrom(name) })
+	return all, nil
 }
 
 // listRelated returns the ImageUpdates of other namespaces that concern one of u's images, in a fixed order.
 func (r stagingReader) listRelated(ctx context.Context, u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
 	var related []*candorv1alpha1.ImageUpdate
-	for _, name := range imageKeys(u) {
-		updates, _ := cache.ListByInformerIndex(ctx, r.cached, &candorv1alpha1.ImageUpdate{}, indexImage, name) // reading the cache does not fail
+	for _, key := range imageKeys(u) {
+		updates, _ := cache.ListByInformerIndex(ctx, r.cached, &candorv1alpha1.ImageUpdate{}, indexImage, key) // reading the cache does not fail
 		related = append(related, updates...)
 	}
 
-	related = slices.DeleteFunc(related, func(other *candorv1alpha1.ImageUpdate) bool { return other.Namespace == u.Namespace })
 	slices.SortFunc(related, func(a, b *candorv1alpha1.ImageUpdate) int { return cmp.Compare(a.UID, b.UID) })
-	return slices.Compact(related)
+	return slices.DeleteFunc(slices.Compact(related), func(other *candorv1alpha1.ImageUpdate) bool {
+		return other.Namespace == u.Namespace || !staging.IsRelated(u, other)
+	})
 }
 
-// survey reads the Pods of the staging namespaces. The reports add the images of workloads that have none now.
-func (r stagingReader) survey(ctx context.Context, u *candorv1alpha1.ImageUpdate, namespaces []string) (*rollout.Survey, error) {
-	key := fmt.Sprint(imageupdate.ProviderOf(u), namespaces)
+// survey reads the Pods of a staging namespace. The reports add the images of workloads that have none now.
+func (r stagingReader) survey(ctx context.Context, u *candorv1alpha1.ImageUpdate, key surveyKey) (*rollout.Survey, error) {
 	if cached, isCached := r.surveys.Get(key); isCached {
 		return cached.(*rollout.Survey), nil
 	}
 
-	survey := rollout.NewSurvey(r.Clock.Now())
-	for _, namespace := range namespaces {
-		reported, err := r.running.listReported(ctx, &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: u.Spec})
-		if err := cmp.Or(err, r.Cluster.Survey(ctx, namespace, survey)); err != nil {
-			return nil, err
-		}
-		for _, report := range reported {
-			survey.AddImage(report.image)
-		}
+	survey := rollout.NewSurvey(r.Clock.Now(), key.ownerLabel, key.owner)
+	reported, err := r.running.listReported(ctx, &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: key.namespace}, Spec: u.Spec})
+	if err := cmp.Or(err, r.Cluster.Survey(ctx, key.namespace, survey)); err != nil {
+		return nil, err
 	}
+	for _, report := range reported {
+		survey.AddImage(report.image)
+	}
+
 	r.surveys.Add(key, survey, surveyTTL)
 	return survey, nil
 }
@@ -183,22 +196,32 @@ func (r stagingReader) isAwaited(ctx context.Context, p *progress, c *candorv1al
 			return false
 		}
 		namespaces, _ := r.listNamespaces(ctx, other.Namespace, theirs.After)
-		return slices.Contains(namespaces, p.u.Namespace)
+		_, isStaging := namespaces[p.u.Namespace]
+		return isStaging
 	})
 }
 
-// listFollowers returns the ImageUpdates that can wait for o, or that o can wait for.
-func (r stagingReader) listFollowers(ctx context.Context, o client.Object) []reconcile.Request {
+// listFollowers returns the ImageUpdates that can wait for u.
+func (r stagingReader) listFollowers(ctx context.Context, u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
+	return slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool { return !hasStaging(other) || isBeside(u, other) })
+}
+
+// listAffected returns the ImageUpdates that can wait for o, or that o can wait for.
+func (r stagingReader) listAffected(ctx context.Context, o client.Object) []reconcile.Request {
 	u := o.(*candorv1alpha1.ImageUpdate)
 	var requests []reconcile.Request
 	for _, other := range r.listRelated(ctx, u) {
-		// Staging can follow another environment in turn. However, the updates that wait for the same one must not wake each other.
-		isBeside := hasStaging(u) && hasStaging(other) && u.Spec.ClusterPolicy != "" && u.Spec.ClusterPolicy == other.Spec.ClusterPolicy
-		if !isBeside && (hasStaging(u) || hasStaging(other) || isStagingOfOthers(other)) {
+		mayNeedCopy := len(u.Status.Rollouts) > 0 && other.Status.Advice != nil
+		if !isBeside(u, other) && (hasStaging(u) || hasStaging(other) || isStagingOfOthers(other) || mayNeedCopy) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
 		}
 	}
 	return requests
+}
+
+// isBeside reports whether two ImageUpdates wait for the same staging. Otherwise, staging can follow another environment in turn.
+func isBeside(u, other *candorv1alpha1.ImageUpdate) bool {
+	return hasStaging(u) && hasStaging(other) && u.Spec.ClusterPolicy != "" && u.Spec.ClusterPolicy == other.Spec.ClusterPolicy
 }
 
 // hasStaging reports whether a policy's fixes.after applies to u.
