@@ -1374,9 +1374,8 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     linksStartTime:
-                      description: linksStartTime is the time from which a chat or
-                        Email sink receives the link to each pull request that removes
-                        a new exploit.
+                      description: linksStartTime is never read. This field is internal
+                        to Candor.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // Plan is what is due for a sink at one time. Building it sends and writes nothing: the notification controller does both.
@@ -20,8 +19,6 @@ type Plan struct {
 	Status candorv1alpha1.SinkStatus
 	// States holds the writes to Findings that need no message. Store them after the Messages, unless the sink is down.
 	States []FindingState
-	// KnownUpdates holds the updates to record without a message. Store them before the Status.
-	KnownUpdates []sinkformat.Update
 	// Wait is the time until the next check, at most maxWait. After a failed delivery, the controller's retry delay replaces it.
 	Wait time.Duration
 	// LacksMessage is true if a message is due, but a Finding that it needs could not be read.

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -36,10 +35,6 @@ const (
 func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
 		return
-	}
-	if sinkformat.FormatOf(r.Sink).IsChat && r.status.LinksStartTime.IsZero() && len(r.Updates) > 0 {
-		// This marks the sink as one whose records show which links it has received. listPendingUpdates treats older records differently.
-		plan.Status.LinksStartTime = metav1.NewTime(r.now)
 	}
 
 	if sinkformat.FormatOf(r.Sink).IsChat {
@@ -129,10 +124,6 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		step := nextstep.Of(u)
 		isDeclined := step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer())
 		switch {
-		case isKnown && r.status.LinksStartTime.IsZero():
-			// Versions before 0.11.0 did not record whether a message had the link, and an upgrade must not repeat it.
-			plan.KnownUpdates = append(plan.KnownUpdates, newUpdate(u, step, link))
-			continue
 		case isProgram && len(judgment.ListReviews(u, u.Status.Offer())) > 0:
 			// A program may deploy whatever it receives, but this offer needs a person's decision.
 			continue

@@ -390,7 +390,7 @@ type SinkStatus struct {
 	// +optional
 	ChecksStartTime metav1.Time `json:"checksStartTime,omitzero"`
 
-	// linksStartTime is the time from which a chat or Email sink receives the link to each pull request that removes a new exploit.
+	// linksStartTime is never read. This field is internal to Candor.
 	// +optional
 	LinksStartTime metav1.Time `json:"linksStartTime,omitzero"`
 

@@ -14,9 +14,7 @@ import (
 	"k8s.io/utils/lru"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -38,7 +36,6 @@ type index struct {
 	exploits map[string]*candorv1alpha1.ExploitedVulnerability
 	// lacksDeadlines is true if some deadlines are neither in a Finding nor in a policy that was read.
 	lacksDeadlines bool
-	unreadPolicies []string
 	// hasOwners is true if the OperatingPolicy sets spec.ownerLabel.
 	hasOwners bool
 	// overviews, if set, maps a query to its overviewPage, which takes long to compute.
@@ -65,21 +62,12 @@ func indexFindings(name string, s *load.Snapshot) *index {
 		Snapshot: s, context: name, updates: nextstep.NewIndex(s.Updates, s.Time), exploits: map[string]*candorv1alpha1.ExploitedVulnerability{},
 		records: make(map[*candorv1alpha1.Finding][]*triage.Record, len(s.Findings)), hasOwners: s.Ownership.Label != "" || triage.HasOwners(s.Findings),
 	}
-	unreadPolicies := sets.New[string]()
 	for i := range s.Findings {
 		f := &s.Findings[i]
 		x.records[f] = x.listRecords(f, time.Time{})
 		x.addExploits(x.records[f])
-		if len(f.Status.Deadlines) > 0 {
-			continue
-		}
-		x.lacksDeadlines = x.lacksDeadlines || s.Lacks.Has(load.Policies)
-		if !f.Status.DueTime.IsZero() { // an earlier version of the manager wrote the status
-			unreadPolicies.Insert(policy.UnreadClusterNames(s.Policies.For(findings.IdentityOf(f)), f)...)
-		}
+		x.lacksDeadlines = x.lacksDeadlines || (len(f.Status.Deadlines) == 0 && s.Lacks.Has(load.Policies))
 	}
-	x.unreadPolicies = sets.List(unreadPolicies)
-	x.lacksDeadlines = x.lacksDeadlines || len(unreadPolicies) > 0
 	x.rank()
 	x.exceptions = s.Rules.ListExceptions(x.selectedNamespaces(), s.Findings, s.Time)
 	return x
@@ -167,11 +155,8 @@ func (x *index) listNamespaces() []string {
 
 func (x *index) describeGaps() []load.Gap {
 	texts := triage.DescribeHistoryGaps(x.Findings...)
-	if x.Lacks.Has(load.Policies) && x.lacksDeadlines {
+	if x.lacksDeadlines {
 		texts = append(texts, "The policies could not be read, so vulnerabilities may lack their deadline and be shown as open when overdue.")
-	} else if len(x.unreadPolicies) > 0 {
-		texts = append(texts, fmt.Sprintf("You cannot read ClusterSignalPolicy %s, so its deadlines are missing for single vulnerabilities.",
-			triage.FormatNames(x.unreadPolicies)))
 	}
 	if i := slices.IndexFunc(x.ranked, func(p *triage.Problem) bool { return p.ExploitedTotal > 0 }); i >= 0 {
 		texts = append(texts, fmt.Sprintf("Not all exploited IDs are marked, because evidence.exploited is truncated in Finding %s.",

@@ -17,7 +17,6 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -56,22 +55,18 @@ func TestUnreadPoliciesAreNotShownAsNoDeadlines(t *testing.T) {
 	g := NewWithT(t)
 	claims := []string{"Overdue<strong>0<", "No deadline", "spec.deadlines"}
 	complete, _ := renderChanged(t, func(*load.Snapshot) {}, "", url.Values{})
-	for name, change := range map[string]func(*load.Snapshot){
-		"SignalPolicy": func(s *load.Snapshot) { s.Lacks = sets.New(load.Policies) },
-		"ClusterSignalPolicy": func(s *load.Snapshot) {
-			s.Findings[0].Status.ClusterPolicies, s.Findings[0].Status.DueTime = []string{"default"}, metav1.Now()
-		},
-	} {
-		overview, missing := renderChanged(t, change, "", url.Values{})
-		for _, claim := range claims {
-			g.Expect(complete).To(ContainSubstring(claim))
-			g.Expect(overview).NotTo(ContainSubstring(claim), name)
-		}
-		g.Expect(missing).To(ContainElement(MatchRegexp(`read.*, so .*deadline`)), name)
-		detail, _ := renderChanged(t, change, "vulnerability", url.Values{"id": {"CVE-2026-90000"}})
-		g.Expect(overview).To(ContainSubstring("Overdue<strong>Unknown<"), name)
-		g.Expect(detail).To(ContainSubstring("Deadlines unknown"), name)
+	lacksPolicies := func(s *load.Snapshot) { s.Lacks = sets.New(load.Policies) }
+
+	overview, missing := renderChanged(t, lacksPolicies, "", url.Values{})
+	for _, claim := range claims {
+		g.Expect(complete).To(ContainSubstring(claim))
+		g.Expect(overview).NotTo(ContainSubstring(claim))
 	}
+	g.Expect(missing).To(ContainElement(MatchRegexp(`read.*, so .*deadline`)))
+
+	detail, _ := renderChanged(t, lacksPolicies, "vulnerability", url.Values{"id": {"CVE-2026-90000"}})
+	g.Expect(overview).To(ContainSubstring("Overdue<strong>Unknown<"))
+	g.Expect(detail).To(ContainSubstring("Deadlines unknown"))
 }
 
 func TestUnreadImageUpdatesAreNotShownAsNone(t *testing.T) {

@@ -212,9 +212,6 @@ func (r *Reconciler) notifySink(
 		}
 		m.delivery = r.newDelivery(ctx, p, target, findings, now)
 		notify.AddAdvice(m.delivery.remaining, updates, findings)
-
-		m.rememberUpdates(m.delivery.knownUpdates)
-		_ = r.recordUpdates(ctx, target, m) // the next reconciliation retries, and reports a failure
 	}
 	d := m.delivery
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
@@ -324,7 +321,7 @@ func (r *Reconciler) newDelivery(
 	plan := target.Plan(list, now)
 	d := &delivery{
 		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,
-		unmatchedOwners: target.UnmatchedOwners(list), knownUpdates: plan.KnownUpdates, firing: firingAlerts{},
+		unmatchedOwners: target.UnmatchedOwners(list), firing: firingAlerts{},
 	}
 	if plan.LacksMessage {
 		d.readErr = reader.err

@@ -81,8 +81,6 @@ type delivery struct {
 	// states are stored when the delivery is complete, and wait is the time until the next check.
 	states []notify.FindingState
 	wait   time.Duration
-	// knownUpdates are recorded without a message.
-	knownUpdates []sinkformat.Update
 	// unmatchedOwners lists the sink's owners that no Finding has.
 	unmatchedOwners []string
 	// readErr is the reason why a message that is due could not be built, or nil.
