@@ -95,9 +95,6 @@ func (r stagingReader) apply(ctx context.Context, p *progress) error {
 
 // planRenewal returns when u must renew its trials for the environments that follow it. after can be nil.
 func (r stagingReader) planRenewal(ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) rollout.Renewal {
-	if len(u.Status.Rollouts) == 0 {
-		return rollout.Renewal{}
-	}
 	return staging.RenewalFor(u, r.listFollowers(ctx, u), after)
 }
 
@@ -201,8 +198,11 @@ func (r stagingReader) isAwaited(ctx context.Context, p *progress, c *candorv1al
 	})
 }
 
-// listFollowers returns the ImageUpdates that can wait for u.
+// listFollowers returns the ImageUpdates that can wait for u's rollouts.
 func (r stagingReader) listFollowers(ctx context.Context, u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
+	if len(u.Status.Rollouts) == 0 {
+		return nil
+	}
 	return slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool { return !hasStaging(other) || isBeside(u, other) })
 }
 
