@@ -28,7 +28,10 @@ func Describe(c *candorv1alpha1.Candidate, withLink bool) string {
 		return sentences[0]
 	}
 
-	if result.Alike && result.Cause != candorv1alpha1.StagingOtherDigest {
+	switch {
+	case result.Alike && effect == imageupdate.Refuses:
+		sentences = append(sentences, "The image there has the same tag, but another digest.")
+	case result.Alike && result.Cause != candorv1alpha1.StagingOtherDigest:
 		sentences = append(sentences, "The image there has another digest, so only a review can follow its trial.")
 	}
 	if withLink && result.URL != "" {

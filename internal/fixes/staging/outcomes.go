@@ -35,6 +35,12 @@ func WithWritten(outcomes []candorv1alpha1.OwnOutcome, written candorv1alpha1.Cl
 	return outcomes
 }
 
+// IsRenewal reports whether an outcome only gives a written trial a later seenTime.
+func IsRenewal(outcomes []candorv1alpha1.OwnOutcome, outcome candorv1alpha1.ClusterOutcome) bool {
+	written := outcomes[indexOf(outcomes, outcome.URL)].Trial
+	return written.StartTime.Equal(&outcome.Trial.StartTime) && written.SeenTime.Before(&outcome.Trial.SeenTime)
+}
+
 func indexOf(outcomes []candorv1alpha1.OwnOutcome, url string) int {
 	return slices.IndexFunc(outcomes, func(o candorv1alpha1.OwnOutcome) bool { return o.URL == url })
 }
