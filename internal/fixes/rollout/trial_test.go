@@ -98,3 +98,13 @@ func TestAThirdRestartCausesOneReading(t *testing.T) {
 	u.Status.Rollouts[0].Trial.StartTime = metav1.Time{}
 	g.Expect(mayChange(4)).To(BeFalse(), "the trial is already interrupted")
 }
+
+func TestTheTimeBetweenWeeklyRunsCounts(t *testing.T) {
+	const week = 7 * 24 * time.Hour
+	var trial candorv1alpha1.Trial
+	for _, now := range []time.Time{start, start.Add(week)} {
+		runs := pods{{works: true, isRun: true, isFinished: true, created: now}}
+		trial = runs.sight(now).Continue(trial, Renewal{IsAwaited: true})
+	}
+	NewWithT(t).Expect(trial.SeenTime.Sub(trial.StartTime.Time)).To(Equal(week))
+}

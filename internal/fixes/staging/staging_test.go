@@ -140,6 +140,7 @@ func TestWhatAnUpdateInStagingMeansForTheOthers(t *testing.T) {
 	hasWorker := func(u *candorv1alpha1.ImageUpdate) {
 		u.Spec.Containers = append(u.Spec.Containers, candorv1alpha1.AffectedContainer{Kind: "Deployment", Name: "worker"})
 	}
+	hasContainer := func(u *candorv1alpha1.ImageUpdate) { u.Spec.Containers = []candorv1alpha1.AffectedContainer{container} }
 	followsDecline := func(u *candorv1alpha1.ImageUpdate) {
 		u.Status.Candidates[0].StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingDeclined}
 	}
@@ -160,6 +161,7 @@ func TestWhatAnUpdateInStagingMeansForTheOthers(t *testing.T) {
 		"a run beside a blocked workload":    {[]change{runsFor(2 * day), hasBlocked}, candorv1alpha1.StagingPending, false},
 		"a run beside an old workload":       {[]change{open, runsFor(2 * day), hasWorker}, candorv1alpha1.StagingPending, false},
 		"a decline before staging":           {[]change{followsDecline}, candorv1alpha1.StagingDeclined, false},
+		"a run that has gone back":           {[]change{runsFor(9 * day), movedOn(3 * day), hasContainer}, candorv1alpha1.StagingUnproven, true},
 		"a queued update":                    {[]change{offers}, candorv1alpha1.StagingPending, false},
 		"an open pull request":               {[]change{open}, candorv1alpha1.StagingPending, false},
 		"an edit of a base":                  {[]change{open, editsBase}, candorv1alpha1.StagingMayBeShared, false},
@@ -232,6 +234,18 @@ func TestOtherHoursApplyAtOnce(t *testing.T) {
 		g.Expect(apply(2, 0)).To(Equal(candorv1alpha1.StagingProven), name)
 		g.Expect(apply(3, day)).To(Equal(candorv1alpha1.StagingOnTrial), name+": the clock adds nothing")
 	}
+}
+
+func TestZeroHoursStillNeedAWorkingVersion(t *testing.T) {
+	u, witness := newUpdate("production"), newUpdate("staging", runsFor(hour))
+	witness.Status.Rollouts[0].Trial = candorv1alpha1.Trial{Interrupted: true}
+	Facts{After: &candorv1alpha1.Staging{Hours: new(int32(0))}, Now: now, Witnesses: []*candorv1alpha1.ImageUpdate{witness}}.Apply(u)
+	NewWithT(t).Expect(Describe(&u.Status.Candidates[0], true)).To(HavePrefix("The update waits, because this version keeps restarting"))
+}
+
+func TestAReviewFollowsSevenDaysAfterTheEarliestEndOfATrial(t *testing.T) {
+	c := follow(newUpdate("production"), newUpdate("staging", runsFor(hour)))
+	NewWithT(t).Expect(c.StagingResult.ReviewTime).To(Equal(at(23*hour + 7*day)))
 }
 
 func TestAProofOutlastsItsStaging(t *testing.T) {
@@ -575,6 +589,21 @@ func TestEachChangeOfAnOutcomeIsDueOnce(t *testing.T) {
 
 	u.Status.Rollouts = nil
 	g.Expect(write()).To(ConsistOf(candorv1alpha1.StagingUnknown), "the failure has ended with its workload")
+}
+
+func TestAnOutcomeIsRenewedAtTheEndOfItsTrialAndEverMoreRarely(t *testing.T) {
+	u := newUpdate("staging", has(candorv1alpha1.PullRequestMerged), runsFor(0))
+	pr := u.Status.PullRequest
+	pr.Outcomes = NoteMerge(nil, "staging", pr.URL, rollout.FindMergedID(u))
+
+	var written []int
+	for hours := range 80 {
+		u.Status.Rollouts[0].Trial.SeenTime = at(time.Duration(hours) * hour)
+		for _, outcome := range DueOutcomes(u, nil, &candorv1alpha1.Staging{Hours: new(int32(20))}) {
+			pr.Outcomes, written = WithWritten(pr.Outcomes, outcome), append(written, hours)
+		}
+	}
+	NewWithT(t).Expect(written).To(Equal([]int{0, 6, 12, 18, 20, 26, 33, 42, 53, 67}))
 }
 
 func TestAllNamespacesOfOneSourceWriteTheGravestOutcome(t *testing.T) {
