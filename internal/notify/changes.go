@@ -55,7 +55,7 @@ func (c *sharedChange) merge(other *sharedChange) {
 	c.id.Merge(other.id)
 	maps.Copy(c.packages, other.packages)
 	c.workloads = append(c.workloads, other.workloads...)
-	c.dueTime = earlier(c.dueTime, other.dueTime)
+	c.dueTime = findings.Earliest(c.dueTime, other.dueTime)
 }
 
 func newChangeSet(c chatPlanner) *changeSet {
@@ -102,7 +102,7 @@ func (s *changeSet) add(details Details, notified position, changes []itemChange
 		shared := s.byKey[key]
 		shared.workloads = append(shared.workloads, byFixingImage[image])
 		if isOpen := item.Outcome == ""; isOpen {
-			shared.dueTime = earlier(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
+			shared.dueTime = findings.Earliest(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
 			shared.id.IsOverdue = isPast(metav1.NewTime(shared.dueTime), c.now)
 		}
 		byID[key.id] = shared
@@ -223,7 +223,7 @@ func (s *changeSet) lines() []sinkformat.NewsLine {
 		packages, workloads := sets.New[string](), sets.New[*sinkformat.Workload]()
 		for _, shared := range changes {
 			line.AddID(shared.id, shared.workloads)
-			line.DueTime = earlier(line.DueTime, shared.dueTime)
+			line.DueTime = findings.Earliest(line.DueTime, shared.dueTime)
 			maps.Copy(packages, shared.packages)
 			workloads.Insert(shared.workloads...)
 		}

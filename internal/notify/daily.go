@@ -37,7 +37,7 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	var oldest time.Time // the time of the oldest deferral
 	for _, f := range list {
 		if isSentByID(f) && c.selects(f) {
-			oldest = earlier(oldest, c.track(f).record.deferral.time)
+			oldest = findings.Earliest(oldest, c.track(f).record.deferral.time)
 		}
 	}
 	if oldest.IsZero() {
@@ -45,7 +45,7 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	}
 
 	// Skipping whole days keeps the message at the same time of day.
-	idleTime := earlier(oldest, c.now).Sub(last).Truncate(dailyInterval)
+	idleTime := findings.Earliest(oldest, c.now).Sub(last).Truncate(dailyInterval)
 	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
 }
 

@@ -59,7 +59,7 @@ func (s state) stage() stage {
 // notifiedStage returns the stage that the sink knows for some IDs of f. Time alone changes it, so the sink's status records up to when the
 // sink was notified. A new policy or rating can also move a deadline into the past, so the sink must have received f's state as well.
 func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
-	notified := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
+	notified := stageAt(ids.period, findings.Earliest(s.deadlinesTimeOf(f), ids.closedTime))
 	if notified == onTime || !ids.closedTime.IsZero() { // The Finding's state covers only its open IDs.
 		return notified
 	}
@@ -79,7 +79,7 @@ func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
 	if isVulnerability(f) {
 		return s.deadlinesTime
 	}
-	return later(s.deadlinesTime, earlier(s.status.ChecksStartTime.Time, s.now))
+	return later(s.deadlinesTime, findings.Earliest(s.status.ChecksStartTime.Time, s.now))
 }
 
 // isOnlyAboutDeadline reports whether e is about a deadline, and none of the Finding's entries has changed as well.
@@ -97,12 +97,12 @@ func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 	var first, last time.Time
 	for _, e := range pending {
 		if e.isOnlyAboutDeadline() {
-			first = earlier(first, e.Time)
+			first = findings.Earliest(first, e.Time)
 		}
 	}
 	times := s.pendingStageTimes()
 	for _, t := range times {
-		first = earlier(first, t)
+		first = findings.Earliest(first, t)
 	}
 	for _, t := range times {
 		if t.After(first) && t.Sub(first) <= maxFirstScan { // maxFirstScan, two hours, is the time allowed for a scanner's first pass.
@@ -126,7 +126,7 @@ func (s *survey) awaitsStatuses() bool {
 		s.News.behindSince = time.Time{}
 		return false
 	}
-	s.News.behindSince = earlier(s.News.behindSince, s.now)
+	s.News.behindSince = findings.Earliest(s.News.behindSince, s.now)
 	return timeRemaining(s.News.behindSince, maxStormDelay, s.now) > 0
 }
 

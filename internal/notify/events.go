@@ -168,7 +168,7 @@ func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized
 	case h.StartTime.Time.Before(policyCreated) && h.StartTime.Time.Before(summarized):
 		// The Finding is older than its policy, which was recreated. Its changes since shortly before then are news, however late the
 		// summary is.
-		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
+		return later(h.StartTime.Time, findings.Earliest(policyCreated, summarized).Add(-maxSummaryDelay))
 	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
 		// The first scan was over maxSummaryDelay before the summary, so a change within that margin can be one that Candor had missed.
 		return summarized.Add(-maxSummaryDelay)

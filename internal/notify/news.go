@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -51,7 +52,7 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 		details, isRead := c.read(e.source)
 		if !isRead {
 			result.wait = changingRecheck
-			result.completeUntil = earlier(result.completeUntil, later(e.Time, c.now.Add(-maxStormDelay)))
+			result.completeUntil = findings.Earliest(result.completeUntil, later(e.Time, c.now.Add(-maxStormDelay)))
 			return false
 		}
 		f, notified := details.Finding, c.positionOfEvent(*e)

@@ -242,7 +242,7 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recolle
 		for _, id := range g.ids {
 			ids[key] = append(ids[key], keyOf(id))
 		}
-		r.expiry = earlier(r.expiry, item.HeldUntil(v.now))
+		r.expiry = findings.Earliest(r.expiry, item.HeldUntil(v.now))
 	}
 	for key, list := range ids {
 		r.groups = append(r.groups, idGroup{unique.Make(strings.Join(list, idSeparator)), key})
@@ -287,7 +287,7 @@ func (k knowledge) merge(other knowledgeSource) knowledge {
 	k.isPresent = k.isPresent || other.isPresent
 	k.isReported = k.isReported || other.isReported
 	k.stage = max(k.stage, other.stage)
-	k.exploitFirstSeen = earlier(k.exploitFirstSeen, other.exploitFirstSeen)
+	k.exploitFirstSeen = findings.Earliest(k.exploitFirstSeen, other.exploitFirstSeen)
 	if other.exploitHiddenBy != "" {
 		k.suppressions = append(k.suppressions, other.exploitHiddenBy)
 	}

@@ -66,11 +66,3 @@ func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Du
 }
 
 func later(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
-
-// earlier returns the earlier of two times. If one is zero, it returns the other.
-func earlier(a, b time.Time) time.Time {
-	if a.IsZero() || b.IsZero() {
-		return later(a, b)
-	}
-	return slices.MinFunc([]time.Time{a, b}, time.Time.Compare)
-}

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
@@ -123,7 +124,7 @@ func RecordExceptions(h *candorv1alpha1.History, applied Applied, at time.Time, 
 	for _, v := range applied.versions() {
 		if added := applied[v].Difference(continued[v]); len(added) > 0 {
 			list = append(list, candorv1alpha1.AppliedException{
-				TimeSpan: candorv1alpha1.TimeSpan{StartTime: metav1.NewTime(earliest(at, startOf(v.Rule)))},
+				TimeSpan: candorv1alpha1.TimeSpan{StartTime: metav1.NewTime(findings.Earliest(at, startOf(v.Rule)))},
 				Rule:     v.Rule, IDs: joinKeys(added), Reason: v.Reason, ReasonDigest: v.ReasonDigest, ExpirationTime: metav1.NewTime(v.Expiration),
 			})
 		}

@@ -92,7 +92,7 @@ func (i Item) HeldUntil(now time.Time) time.Time {
 	var end time.Time
 	for _, lost := range []metav1.Time{i.ClosedTime, i.LoweredTime, i.NoFixTime} {
 		if isRecent(lost, now) {
-			end = earliest(end, lost.Add(ReturnWindow))
+			end = findings.Earliest(end, lost.Add(ReturnWindow))
 		}
 	}
 	return end
@@ -114,7 +114,7 @@ func (i Item) AbsenceStart() time.Time {
 		return time.Time{}
 	}
 	before, _ := i.BeforeReturn()
-	return earliest(before.ClosedTime.Time, i.AppearanceTime())
+	return findings.Earliest(before.ClosedTime.Time, i.AppearanceTime())
 }
 
 // BeforeReturn returns the closed state of an item that has returned within ReturnWindow. The boolean is false if the history has forgotten

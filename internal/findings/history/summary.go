@@ -33,7 +33,7 @@ func summarize(h *candorv1alpha1.History, items []Item, scan Scan) {
 		case item.Outcome == "":
 			byRank.addOpen(item)
 			byRank.addGains(item, now)
-			h.ExploitedStartTime.Time = earliest(h.ExploitedStartTime.Time, item.ExploitedStart(scan.Exploited))
+			h.ExploitedStartTime.Time = findings.Earliest(h.ExploitedStartTime.Time, item.ExploitedStart(scan.Exploited))
 		case item.IsPresent(now):
 			byRank.addGains(item, now)
 			if slices.ContainsFunc(item.Facts(nil, now).Entries(), scan.Filter.Matches) { // otherwise, the policies have dropped the ID
@@ -51,8 +51,8 @@ func summarize(h *candorv1alpha1.History, items []Item, scan Scan) {
 func (s *summary) addOpen(item Item) {
 	own := s.of(item.Rank())
 	own.Open++
-	own.DeadlineStartTime.Time = earliest(own.DeadlineStartTime.Time, item.DeadlineStart())
-	own.FixDeadlineStartTime.Time = earliest(own.FixDeadlineStartTime.Time, item.FixDeadlineStart())
+	own.DeadlineStartTime.Time = findings.Earliest(own.DeadlineStartTime.Time, item.DeadlineStart())
+	own.FixDeadlineStartTime.Time = findings.Earliest(own.FixDeadlineStartTime.Time, item.FixDeadlineStart())
 }
 
 // addGains records the item's latest changes under the highest severity that a sink can see.

@@ -58,7 +58,7 @@ func CreationTime(resource metav1.Object) time.Time {
 	created := resource.GetCreationTimestamp().Time
 	if text := resource.GetAnnotations()[candorv1alpha1.AnnotationCreationTime]; text != "" {
 		recorded, _ := time.Parse(time.RFC3339, text)
-		return earliest(created, recorded)
+		return findings.Earliest(created, recorded)
 	}
 	return created
 }
@@ -91,7 +91,7 @@ func RuleOf(resource metav1.Object, maxAge time.Duration) Rule {
 		r.unchangedSince = resource.GetCreationTimestamp().Time
 	}
 	if maxAge != 0 {
-		r.Expiration = earliest(r.Expiration, CreationTime(resource).Add(maxAge))
+		r.Expiration = findings.Earliest(r.Expiration, CreationTime(resource).Add(maxAge))
 	}
 	return r
 }

@@ -124,7 +124,7 @@ func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings
 			continue
 		}
 		isNamed[m.Rule] = true
-		result.NextExpiration = earliest(result.NextExpiration, m.Rule.Expiration)
+		result.NextExpiration = findings.Earliest(result.NextExpiration, m.Rule.Expiration)
 		if nameBytes += len(m.Rule.Reference()); nameBytes <= maxNameBytes && len(result.Names) < maxNames {
 			result.Names = append(result.Names, m.Rule.Reference())
 		}
@@ -149,16 +149,9 @@ func StillApply(rules Rules, f *candorv1alpha1.Finding, now time.Time) (bool, ti
 		if r == nil || !r.IsActive(now) || !s.isSelectedBy(r) {
 			return false, time.Time{}
 		}
-		next = earliest(next, r.Expiration)
+		next = findings.Earliest(next, r.Expiration)
 	}
 	return true, next
-}
-
-func earliest(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
 }
 
 // FormatUntil returns " until TIME", or an empty string if t is zero.

@@ -132,7 +132,7 @@ func findEarlierSelection(policies []candorv1alpha1.SignalPolicy) time.Time {
 	var since time.Time
 	for i := range policies {
 		if p := &policies[i]; p.Status.Coverage != nil {
-			since = earliest(since, p.CreationTimestamp.Time)
+			since = findings.Earliest(since, p.CreationTimestamp.Time)
 		}
 	}
 	return since
@@ -251,10 +251,10 @@ func (r *Reconciler) finishCheck(name string, s snapshot, now time.Time) []*unst
 	}
 	next := n.updateSummary(t)
 	if !s.nextExpiry.IsZero() {
-		next = earliest(next, later(s.nextExpiry, now.Add(t.interval)))
+		next = findings.Earliest(next, later(s.nextExpiry, now.Add(t.interval)))
 	}
 	for _, g := range n.gaps {
-		next = earliest(next, g.advance(t))
+		next = findings.Earliest(next, g.advance(t))
 	}
 	r.schedule(name, next)
 	return n.buildReports(s)

@@ -94,7 +94,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 		case g == nil && recordsGap(s.findings[id]):
 			g = &gap{start: now, reported: unscanned.CauseOf(s.findings[id])}
 		case g == nil && s.predatesRestart(c):
-			g = &gap{start: earliest(now, later(c.Since, s.selectedSince)), notBefore: now.Add(min(grace, rescanTime))}
+			g = &gap{start: findings.Earliest(now, later(c.Since, s.selectedSince)), notBefore: now.Add(min(grace, rescanTime))}
 		case g == nil:
 			g = &gap{start: now, isLost: c.Cause == coverage.ReportOutdated || !c.Since.After(n.newestPod)}
 		case !g.isLost && c.Since.After(g.Since): // the Pod has ended, and another one has taken its place
@@ -162,7 +162,7 @@ func findOutageEnd(namespaces map[string]*namespace, lastScan time.Time, grace t
 		isAnyCovered = isAnyCovered || n.covered > 0
 		for _, g := range n.gaps {
 			if g.isLost && g.start.After(lastScan) {
-				first, last = earliest(first, g.start), later(last, g.start)
+				first, last = findings.Earliest(first, g.start), later(last, g.start)
 			}
 		}
 	}
@@ -171,7 +171,7 @@ func findOutageEnd(namespaces map[string]*namespace, lastScan time.Time, grace t
 	}
 	end := first.Add(expiryPeriod)
 	if !isAnyCovered {
-		end = earliest(end, last)
+		end = findings.Earliest(end, last)
 	}
 	return end.Add(grace)
 }
@@ -184,7 +184,7 @@ func (g *gap) advance(t timing) time.Time {
 	}
 	due := later(g.start.Add(t.grace), g.notBefore)
 	if !t.lastCatchUp.IsZero() { // the scanner is working through a backlog
-		due = later(due, earliest(t.lastCatchUp.Add(t.grace), later(g.start, g.notBefore).Add(expiryPeriod)))
+		due = later(due, findings.Earliest(t.lastCatchUp.Add(t.grace), later(g.start, g.notBefore).Add(expiryPeriod)))
 	}
 	if g.reported != "" { // a rescan changes the cause for minutes
 		due = g.causeStart.Add(t.grace)
@@ -198,7 +198,7 @@ func (g *gap) advance(t timing) time.Time {
 		return due
 	case g.reported == "" && isScannerSilent && t.outageEnd.After(t.now):
 		g.isHeld = true
-		return earliest(t.outageEnd, t.now.Add(t.interval)) // other namespaces can end the outage
+		return findings.Earliest(t.outageEnd, t.now.Add(t.interval)) // other namespaces can end the outage
 	default:
 		g.reported = g.Cause
 		return time.Time{}
@@ -226,21 +226,13 @@ func (n *namespace) updateSummary(t timing) time.Time {
 	isFirst := n.summary.Checked == 0 || n.summary.WithoutScanner != current.WithoutScanner
 	isFirstScan := n.awaitsFirstScan() && n.covered > 0
 	isUrgent := isBetter || isFirst || isFirstScan
-	n.differsSince, n.summary.Failed = earliest(n.differsSince, t.now), 0
+	n.differsSince, n.summary.Failed = findings.Earliest(n.differsSince, t.now), 0
 	end := n.differsSince.Add(t.grace)
 	if current != n.summary && !isUrgent && end.After(t.now) {
 		return end
 	}
 	n.summary, n.differsSince = current, time.Time{}
 	return time.Time{}
-}
-
-// earliest treats a zero time as unset.
-func earliest(a, b time.Time) time.Time {
-	if a.IsZero() || !b.IsZero() && b.Before(a) {
-		return b
-	}
-	return a
 }
 
 func later(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }

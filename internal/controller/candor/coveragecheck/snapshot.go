@@ -100,7 +100,7 @@ func findNextExpiry(ends []time.Time, now time.Time) time.Time {
 	var next time.Time
 	for _, end := range ends {
 		if expiry := end.Add(time.Second); expiry.After(now) {
-			next = earliest(next, expiry)
+			next = findings.Earliest(next, expiry)
 		}
 	}
 	return next

@@ -160,7 +160,7 @@ func (r *Reconciler) scheduleAfter(name string, interval time.Duration) {
 // schedule moves a namespace's next check forward to t, unless t is zero. The caller must hold mu.
 func (r *Reconciler) schedule(name string, t time.Time) {
 	n := r.namespaces[name]
-	if due := earliest(n.due, t); !due.Equal(n.due) {
+	if due := findings.Earliest(n.due, t); !due.Equal(n.due) {
 		n.due = due
 		r.queue.AddAfter(requestFor(name), lifecycle.UntilTime(due, r.Clock.Now()))
 	}
