@@ -30,13 +30,16 @@ var objectionLine = regexp.MustCompile(`(?m)^<!-- candor objections \S* -->`)
 
 const runningMarker = "<!-- candor running elsewhere -->"
 
-// listObjections returns a sentence for each reason to review c. c can be nil.
+// listObjections returns a sentence for each reason to review c, or to wait for staging. c can be nil.
 func listObjections(u *candorv1alpha1.ImageUpdate, r *Record, c *candorv1alpha1.Candidate) []string {
 	if c == nil {
 		return nil
 	}
 
 	var sentences []string
+	if imageupdate.AwaitsStaging(c) { // the version can lose its proof while the pull request is open
+		sentences = append(sentences, "Do not merge this pull request yet, because staging has not proven this version.")
+	}
 	for _, row := range judgment.ListReviews(u, c) {
 		if !slices.Contains(describedObjections, row.Objection) {
 			sentences = append(sentences, row.Format(row.Comment, code(row.String())))

@@ -76,7 +76,7 @@ type pod struct {
 	created, started time.Time
 	// readied is the time since which a ready Pod has been ready, or zero.
 	readied time.Time
-	// crashed is the time of the latest exit of a container that has had maxRestarts, or zero.
+	// crashed is the time of the latest exit of a container that keeps exiting, or zero.
 	crashed time.Time
 }
 

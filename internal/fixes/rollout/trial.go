@@ -95,11 +95,16 @@ func (l pods) findCrash() time.Time {
 	return latest
 }
 
-// findCrash returns zero until a container has had maxRestarts. A watch omits the last state, so the restart stands for the exit.
+// findCrash returns zero before a container's third exit. A watch omits the last state, so the restart stands for the exit.
 func findCrash(s corev1.ContainerStatus, now time.Time) time.Time {
-	if s.RestartCount < maxRestarts {
+	exits := s.RestartCount
+	if awaitsRestart(s) || (s.State.Terminated != nil && s.State.Terminated.ExitCode != 0) {
+		exits++
+	}
+	if exits < maxRestarts {
 		return time.Time{}
 	}
+
 	if s.State.Running != nil {
 		return s.State.Running.StartedAt.Time
 	}

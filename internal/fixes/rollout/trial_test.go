@@ -8,6 +8,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -107,4 +108,22 @@ func TestTheTimeBetweenWeeklyRunsCounts(t *testing.T) {
 		trial = runs.sight(now).Continue(trial, Renewal{IsAwaited: true})
 	}
 	NewWithT(t).Expect(trial.SeenTime.Sub(trial.StartTime.Time)).To(Equal(week))
+}
+
+// The statuses are those that a node wrote for a container that ran out of memory every 150 seconds.
+func TestTheThirdExitInterruptsATrialBeforeTheRestart(t *testing.T) {
+	exit := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{
+		ExitCode: 137, Reason: "OOMKilled", StartedAt: metav1.NewTime(start.Add(-150 * time.Second)), FinishedAt: metav1.NewTime(start),
+	}}
+	backOff := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}}
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(start.Add(25 * time.Second))}}
+	findAfter := func(restarts int32, state corev1.ContainerState) time.Time {
+		return findCrash(corev1.ContainerStatus{RestartCount: restarts, State: state, LastTerminationState: exit}, start.Add(time.Minute))
+	}
+
+	g := NewWithT(t)
+	g.Expect(findAfter(1, backOff)).To(BeZero())
+	g.Expect(findAfter(2, running)).To(BeZero())
+	g.Expect(findAfter(2, backOff)).To(Equal(start))
+	g.Expect(findAfter(3, running)).To(Equal(running.Running.StartedAt.Time))
 }

@@ -121,7 +121,7 @@ func explainCause(result *candorv1alpha1.StagingResult, place string) string {
 	case candorv1alpha1.StagingNotDeployed:
 		return fmt.Sprintf("a part of %s has not deployed this version", place)
 	case candorv1alpha1.StagingNotStarted:
-		return fmt.Sprintf("a workload in %s has this version, but has not worked with it", place)
+		return fmt.Sprintf("a workload in %s has yet to run this version for two minutes", place)
 	case candorv1alpha1.StagingCrashes:
 		return fmt.Sprintf("this version keeps restarting in %s, or has had a failed run or an outage there", place)
 	case candorv1alpha1.StagingNotSeen:

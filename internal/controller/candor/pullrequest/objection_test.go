@@ -229,3 +229,23 @@ func TestPullRequestsForOtherEnvironmentsDoNotHideTheOldestOne(t *testing.T) {
 	f.expectComments(1, "Review and merge")
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(costOfOpen))
 }
+
+func TestADescriptionFollowsTheProofFromStaging(t *testing.T) {
+	f := newFixture(t)
+	const evidence, warning = "all Pods were ready", "Do not merge this pull request yet"
+	inStaging := func(state candorv1alpha1.StagingState) candorv1alpha1.Candidate {
+		c := better("1.0.5", 0)
+		c.StagingResult = &candorv1alpha1.StagingResult{State: state}
+		return c
+	}
+	u := f.openFor(inStaging(candorv1alpha1.StagingProven))
+	describe := func(state candorv1alpha1.StagingState) string {
+		f.judge(u, inStaging(state))
+		f.reconcile(u, 0)
+		return f.git.PullRequests()[0].Body
+	}
+
+	f.Expect(describe(candorv1alpha1.StagingOnTrial)).To(And(ContainSubstring(warning), Not(ContainSubstring(evidence))))
+	f.Expect(describe(candorv1alpha1.StagingProven)).To(And(ContainSubstring(evidence), Not(ContainSubstring(warning))))
+	f.expectStates("open")
+}
