@@ -39,9 +39,12 @@ func (f Facts) readPodsAlone(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Ca
 // readPods returns what a namespace's Pods show about u's candidate. The likeness is different if none has it.
 func (f Facts) readPods(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, survey *rollout.Survey) evidence {
 	e := evidence{state: candorv1alpha1.StagingRunning, deployTime: metav1.NewTime(survey.Time).Rfc3339Copy(), hasOwner: true, isFromPods: true}
+	previous := resultOf(c)
+	hasBegun := previous.PodTrial != candorv1alpha1.Trial{} // it must still count while the workload sleeps
+
 	byLikeness := map[likeness][]rollout.SurveyedImage{}
 	for _, image := range listRelated(u, survey, c.Chart) {
-		if likeness := compareImage(u, c, image); likeness != different && survey.HasPods(image) {
+		if likeness := compareImage(u, c, image); likeness != different && (survey.HasPods(image) || hasBegun) {
 			byLikeness[likeness] = append(byLikeness[likeness], image)
 			e.likeness = max(e.likeness, likeness)
 			e.hasOwner = e.hasOwner && image.Owner != ""
@@ -61,7 +64,6 @@ func (f Facts) readPods(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candida
 		e.state = candorv1alpha1.StagingDown
 	}
 
-	previous := resultOf(c)
 	if previous.Alike && e.likeness == same {
 		previous.PodTrial = candorv1alpha1.Trial{} // that was the trial of another build
 	}

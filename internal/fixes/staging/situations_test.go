@@ -70,6 +70,7 @@ func TestProductionIsNeverReadyWithoutAProof(t *testing.T) {
 		"it runs elsewhere, and is not merged here":       {together(&workload{pull: candorv1alpha1.PullRequestOpen}, otherTeam()), "Unproven NotDeployed"},
 		"it runs elsewhere, and is declined here":         {together(&workload{pull: candorv1alpha1.PullRequestDeclined}, otherTeam()), declined},
 		"it runs elsewhere, and restarts where it was":    {together(&workload{aheadWith: fixed, exits: afterRunning(20 * minute)}, otherTeam()), crashes},
+		"it runs elsewhere, and restarts here by day":     {together(&workload{aheadWith: fixed, exits: afterRunning(20 * minute), isAsleep: night}, otherTeam()), crashes},
 		"the tag is pushed again after 5 hours":           {alone(workload{}).pushedAgain(from(5 * hour)), "Unproven OtherDigest"},
 		"staging runs another variant":                    {alone(workload{aheadWith: fixed + "-alpine"}), "Unproven OtherVersions"},
 		"it is upgraded again after 5 hours":              {alone(workload{nextTag: "1.0.2", nextTime: 5 * hour}), left},
