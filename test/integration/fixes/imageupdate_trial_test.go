@@ -5,6 +5,8 @@ package fixes_test
 
 import (
 	"fmt"
+	"net/http"
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -15,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/kube"
 )
 
 // environment is one image in one namespace.
@@ -55,7 +58,8 @@ var _ = DescribeTable("A day of trial costs a few writes, to the API server and 
 			productions = append(productions, environment{production, vulnerable, fix})
 		}
 	}
-	for _, e := range append(productions, stagings...) {
+	all := slices.Concat(productions, stagings)
+	for _, e := range all {
 		path := e.name + "/" + e.fix.Repository
 		git.Commit("main", map[string]string{path + "/app.yaml": statefulSetWith(e.vulnerable)})
 		e.deployPathWithArgo(ctx, git, e.vulnerable, path)
@@ -83,14 +87,21 @@ var _ = DescribeTable("A day of trial costs a few writes, to the API server and 
 		}
 	}
 	pass(1)
-	before, gitBefore := requests.Writes(), git.Writes()
+	requests.Reset()
+	before := git.Writes()
 	pass(24)
 
-	writes, edits := requests.Writes().Since(before), git.Writes()-gitBefore
-	AddReportEntry("Writes", fmt.Sprint(writes, ", and ", edits, " to Git, for ", len(stagings), " trials"))
-	Expect(edits).To(And(BeNumerically(">=", 3*len(stagings)), BeNumerically("<=", 4*len(stagings))))
+	// The ImageUpdates of earlier specs still exist, and a conflict stores nothing.
+	writes := slices.DeleteFunc(requests.Requests(), func(r kube.Request) bool {
+		return r.Reads() || r.Status == http.StatusConflict || !slices.ContainsFunc(all, func(e environment) bool { return e.name == r.Namespace })
+	})
+	edits := git.Writes() - before
+	AddReportEntry("Writes", fmt.Sprint(len(writes), " to the API server and ", edits, " to Git, for ", len(stagings), " trials"))
 
-	// Each renewal is written to staging's rollout, its outcome and production. Production also has its searches and checks.
-	const renewals, periodic = 3 * 4, 2 * 5
-	Expect(writes.Total()).To(And(BeNumerically(">", 0), BeNumerically("<=", (renewals+periodic)*len(stagings))))
+	// A day can contain five events that are six hours apart. Each renewal is written to staging's rollout, its outcome and production.
+	// Production also has its searches and checks.
+	const perDay, renewals, periodic = 5, 3, 2
+	Expect(edits).To(And(BeNumerically(">=", 3*len(stagings)), BeNumerically("<=", perDay*len(stagings))))
+	Expect(writes).NotTo(BeEmpty())
+	Expect(len(writes)).To(BeNumerically("<=", perDay*(renewals+periodic)*len(stagings)))
 }, Entry("for one team", 1, 2), Entry("for 300 ImageUpdates", Label("long"), 30, 5))
