@@ -86,10 +86,13 @@ func describeState(result *candorv1alpha1.StagingResult) string {
 }
 
 func explainWait(result *candorv1alpha1.StagingResult, place string) string {
+	isPending := result.State == candorv1alpha1.StagingPending || result.State == candorv1alpha1.StagingMayBeShared
+	awaitsUpdate := isPending && result.Cause != candorv1alpha1.StagingNotStarted
+
 	switch {
-	case result.Cause == candorv1alpha1.StagingNotDeployed && result.URL == "":
+	case awaitsUpdate && result.URL == "":
 		return fmt.Sprintf("The update waits until this version has run in %s, where it has no pull request yet.", place)
-	case result.Cause == candorv1alpha1.StagingNotDeployed:
+	case awaitsUpdate:
 		return fmt.Sprintf("The update waits until this version has run in %s.", place)
 	case result.Cause == candorv1alpha1.StagingCrashes && !result.Time.IsZero():
 		return fmt.Sprintf("The trial in %s began again after crashes or an outage, and the update waits until %s.", place, format(result.Time))

@@ -79,7 +79,7 @@ func listStepCases() []stepCase {
 
 	// The condition has both sides of a rejection.
 	advice := "advice: {action: $, message: The advice.}, " + withCondition("Ready", "True", "NoBetterImage")
-	each(advice, nextstep.NeedsPerson, "Rebuild ChangeBaseImage DeployBuild ChangeTag ChangeRelease ChangeResource UpdateInstallation UpdateAddOn")
+	each(advice, nextstep.NeedsPerson, "Rebuild ChangeBaseImage DeployBuild ChangeTag CopyTag ChangeRelease ChangeResource UpdateInstallation UpdateAddOn")
 	advice = "advice: {action: $, message: " + storedRemedy + "}, "
 	each(advice+withCondition("Ready", "False", "Scanning"), nextstep.NeedsPerson, "ApproveInstallPlan UpdateOperator")
 	each(advice+withCondition("Ready", "True", "NoCandidates"), nextstep.Waiting, "AwaitFix")
