@@ -55,7 +55,8 @@ func (f Facts) awaitsCluster() bool {
 // cluster's pull request may no longer be among the latest ones.
 func (f Facts) isQueuedBesideClusters() bool {
 	listsCluster := f.Settings.After != nil && len(f.Settings.After.Clusters) > 0
-	return f.Record.Wait != nil && (f.Cluster != "" || listsCluster || len(f.Record.OtherOutcomes) > 0)
+	hasOtherClusters := f.Cluster != "" || listsCluster || len(f.Record.OtherOutcomes) > 0
+	return f.Record.Wait != nil && hasOtherClusters
 }
 
 // NextPoll returns the time when a waiting update next reads the outcomes of other clusters, or else zero. These polls are not stored,
@@ -76,7 +77,8 @@ func NextPoll(f Facts) time.Time {
 
 // mustReadOutcomes reports whether a pull request or a wait depends on what other clusters have written.
 func (f Facts) mustReadOutcomes() bool {
-	return !f.HasReadOutcomes && f.WantsOthers() && (f.Record.IsOpen() || f.hasOthers() || f.awaitsCluster() || f.Record.Wait != nil)
+	dependsOnOutcomes := f.Record.IsOpen() || f.hasOthers() || f.awaitsCluster() || f.Record.Wait != nil
+	return !f.HasReadOutcomes && f.WantsOthers() && dependsOnOutcomes
 }
 
 // hasNewOutcomes reports whether the imageupdate controller has yet to see what this check has read.

@@ -244,7 +244,8 @@ func (f Facts) findReviewTime(deployTime metav1.Time, previous candorv1alpha1.St
 
 // isUsable reports whether c can become the offer. That includes a candidate that awaits its scan.
 func isUsable(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
-	return (c.Verdict.IsGain() || c.Verdict == "") && !c.BeyondScope && !u.Status.PullRequest.Declines(c)
+	mayBeGain := c.Verdict.IsGain() || c.Verdict == ""
+	return mayBeGain && !c.BeyondScope && !u.Status.PullRequest.Declines(c)
 }
 
 // isPromising reports whether staging has run a version, or is about to.

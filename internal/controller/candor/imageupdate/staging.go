@@ -212,7 +212,8 @@ func (r stagingReader) listAffected(ctx context.Context, o client.Object) []reco
 	var requests []reconcile.Request
 	for _, other := range r.listRelated(ctx, u) {
 		mayNeedCopy := len(u.Status.Rollouts) > 0 && other.Status.Advice != nil
-		if !isBeside(u, other) && (hasStaging(u) || hasStaging(other) || isStagingOfOthers(other) || mayNeedCopy) {
+		isConcerned := hasStaging(u) || hasStaging(other) || isStagingOfOthers(other) || mayNeedCopy
+		if isConcerned && !isBeside(u, other) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(other)})
 		}
 	}
