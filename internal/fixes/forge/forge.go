@@ -50,8 +50,8 @@ type Repository interface {
 	// is Open or Closed, and Closed includes Merged. An empty base stands for any branch. The result has only the start of a long
 	// description.
 	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
-	// MayWrite reports whether the author of a pull request may write to the repository, in at most one request. On Gitea, it is also
-	// true for the members of an organization's teams that may only read the repository.
+	// MayWrite reports whether the author of a pull request may write to the repository, in at most one request. Gitea does not show
+	// that, so there it reports whether the author has pushed recently and still has access, which usually takes two requests.
 	MayWrite(ctx context.Context, author User) (bool, error)
 	// ListChangedLines returns the lines that a pull request removes and adds, each after "-" or "+". The result is nil if lines may not
 	// show all changes, as for a new, renamed or binary file, or for very many files.
@@ -161,6 +161,8 @@ type User struct {
 	Login string
 	// isApp is set only by GitHub.
 	isApp bool
+	// activeDay is the date on which the user has opened a pull request, in the server's time zone. It is set only by Gitea.
+	activeDay string
 }
 
 // NewPullRequest describes a pull request to open.

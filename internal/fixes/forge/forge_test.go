@@ -4,6 +4,7 @@
 package forge_test
 
 import (
+	"cmp"
 	"crypto/rand"
 	"crypto/rsa"
 	"crypto/x509"
@@ -59,9 +60,7 @@ func connect(t *testing.T, o forge.Options) forge.Repository {
 	g.Expect(err).NotTo(HaveOccurred())
 	o.HTTP, err = egress.NewClient(egress.Options{Guard: guard, MaxBody: forge.MaxResponse})
 	g.Expect(err).NotTo(HaveOccurred())
-	if o.Owner = "shop"; o.Name == "" {
-		o.Name = "deploy"
-	}
+	o.Owner, o.Name = cmp.Or(o.Owner, "shop"), cmp.Or(o.Name, "deploy")
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}

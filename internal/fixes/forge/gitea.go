@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -15,6 +16,9 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
+
+	"github.com/candor-dev/candor/internal/egress"
 )
 
 var giteaServer = Server{
@@ -27,6 +31,12 @@ var giteaServer = Server{
 
 // giteaDraft is the prefix of a title that makes a pull request a draft.
 const giteaDraft = "WIP: "
+
+// maxPushAge is how long a push shows that a user may write. It covers a pull request that stays open for weeks, and then its trial.
+const maxPushAge = 90 * 24 * time.Hour
+
+// activityPageSize and maxActivityPages limit a search for a push.
+const activityPageSize, maxActivityPages = 50, 20
 
 func adviseOnGitea(f failure) string {
 	isForbidden := f.Status == http.StatusForbidden
@@ -245,11 +255,51 @@ func (g *gitea) ListPullRequests(ctx context.Context, base string, state State) 
 	})
 }
 
-// MayWrite reads the users that can be assigned. Gitea shows a user's permission only to administrators, and there it omits teams.
+// MayWrite requires a recent push by an author who still has access. Gitea shows another user's permission only to administrators, and
+// there it omits teams. Its assignees include readers, who can also open a pull request for any branch.
 func (g *gitea) MayWrite(ctx context.Context, author User) (bool, error) {
 	var assignees []User
-	err := g.send(ctx, http.MethodGet, "/assignees", nil, &assignees)
-	return slices.ContainsFunc(assignees, func(user User) bool { return user.ID == author.ID }), err
+	if err := g.send(ctx, http.MethodGet, "/assignees", nil, &assignees); err != nil {
+		return false, err
+	}
+	if !slices.ContainsFunc(assignees, func(user User) bool { return user.ID == author.ID }) {
+		return false, nil
+	}
+
+	// Bots push a branch just before they open its pull request. In a busy repository, that is long before the latest activities.
+	if hasPushed, err := g.hasPushed(ctx, author, author.activeDay); hasPushed || err != nil {
+		return hasPushed, err
+	}
+	return g.hasPushed(ctx, author, "")
+}
+
+// hasPushed searches the latest activities of a day, or of all days if that is empty. They name the account that has pushed, whereas a
+// commit can name any author. Gitea omits the activities of other users whose profile or activity is private.
+func (g *gitea) hasPushed(ctx context.Context, user User, day string) (bool, error) {
+	for page := 1; page <= maxActivityPages; page++ {
+		var activities []struct {
+			Type    string `json:"op_type"`
+			User    int64  `json:"act_user_id"`
+			Created time.Time
+		}
+		err := g.send(ctx, http.MethodGet, fmt.Sprintf("/activities/feeds?date=%s&limit=%d&page=%d", day, activityPageSize, page), nil, &activities)
+		if errors.Is(err, egress.ErrBodyTooLarge) { // long comments must not hide the other pages
+			continue
+		}
+		if err != nil || len(activities) == 0 {
+			return false, err
+		}
+
+		for _, activity := range activities {
+			if g.options.Clock.Since(activity.Created) > maxPushAge {
+				return false, nil
+			}
+			if activity.Type == "commit_repo" && activity.User == user.ID {
+				return true, nil
+			}
+		}
+	}
+	return false, nil
 }
 
 // ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
@@ -357,7 +407,8 @@ type giteaPullRequest struct {
 	Title, Body, State string
 	Merged, Draft      bool
 	Mergeable          bool
-	MergeCommit        string `json:"merge_commit_sha"`
+	MergeCommit        string    `json:"merge_commit_sha"`
+	Created            time.Time `json:"created_at"`
 	User               User
 	Head, Base         struct {
 		SHA, Ref   string
@@ -366,6 +417,7 @@ type giteaPullRequest struct {
 }
 
 func (p giteaPullRequest) convert() *PullRequest {
+	p.User.activeDay = p.Created.Format(time.DateOnly) // the time has the server's zone
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
 		Commit: p.Head.SHA, MergeCommit: p.MergeCommit, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft, Author: p.User,

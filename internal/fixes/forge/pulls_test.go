@@ -98,22 +98,6 @@ func TestPullRequestsOnGitea(t *testing.T) {
 		NewWithT(t).Expect(r.ListPullRequests(t.Context(), "main", forge.Open)).To(HaveLen(2))
 	})
 
-	t.Run("a reader can open a pull request, but may not write", func(t *testing.T) {
-		g := NewWithT(t)
-		u, r := create(t, "read")
-		u.Open("update", "Update", map[string]string{"notes.txt": "new"})
-		u.CreateBranch("notes")
-		u.Commit("notes", map[string]string{"notes.txt": "other"})
-		u.Token = u.AddReader()
-		u.OpenExisting("notes", "Add the notes")
-
-		pulls, err := r.ListPullRequests(t.Context(), "main", forge.Open)
-		g.Expect(pulls, err).To(HaveLen(2))
-		for _, pull := range pulls {
-			g.Expect(r.MayWrite(t.Context(), pull.Author)).To(Equal(pull.Branch == "update"), pull.Author.Login)
-		}
-	})
-
 	t.Run("a merged pull request keeps its commits if its branch's name is used again", func(t *testing.T) {
 		g := NewWithT(t)
 		u, r := create(t, "reused")

@@ -41,11 +41,18 @@ type PullRequest struct {
 // CreateRepository creates a private repository whose branch "main" has the given files.
 func (s *Server) CreateRepository(t testing.TB, name string, files map[string]string) *Repository {
 	t.Helper()
-	r := &Repository{Token: s.Token, server: s, t: t}
-	r.send(http.MethodPost, "/user/repos", map[string]any{"name": name, "private": true, "auto_init": true, "default_branch": "main"})
-	r.path = "/repos/" + Owner + "/" + name
-	r.Commit("main", files)
-	return r
+	api := &Repository{Token: s.Token, server: s, t: t}
+	return api.createRepository("/user/repos", Owner, name, files)
+}
+
+func (r *Repository) createRepository(resource, owner, name string, files map[string]string) *Repository {
+	r.t.Helper()
+	r.send(http.MethodPost, resource, map[string]any{"name": name, "private": true, "auto_init": true, "default_branch": "main"})
+
+	created := *r
+	created.path = "/repos/" + owner + "/" + name
+	created.Commit("main", files)
+	return &created
 }
 
 func (r *Repository) try(method, resource string, in any) (int, []byte) {
@@ -102,9 +109,28 @@ func (r *Repository) Archive() {
 // AddReader creates a user who can only read the repository, and returns a token of that user that has the scope for writing.
 func (r *Repository) AddReader() string {
 	r.t.Helper()
-	r.server.administer(r.t, "admin user create --username reader --email reader@example.com --random-password --must-change-password=false")
-	r.send(http.MethodPut, "/collaborators/reader", map[string]any{"permission": "read"})
-	return r.server.createToken(r.t, "reader", "write:repository")
+	token := r.server.CreateUser(r.t, "reader", "write:repository")
+	r.AddCollaborator("reader", "read")
+	return token
+}
+
+// AddCollaborator gives a user the permission "read" or "write".
+func (r *Repository) AddCollaborator(user, permission string) {
+	r.t.Helper()
+	r.send(http.MethodPut, "/collaborators/"+user, map[string]any{"permission": permission})
+}
+
+// RemoveCollaborator ends a collaborator's access.
+func (r *Repository) RemoveCollaborator(user string) {
+	r.t.Helper()
+	r.send(http.MethodDelete, "/collaborators/"+user, nil)
+}
+
+// As returns the repository for the user of another token.
+func (r *Repository) As(token string) *Repository {
+	other := *r
+	other.Token = token
+	return &other
 }
 
 // Commit creates or replaces files on a branch.

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/support/needs"
 )
 
-// Owner is the user that owns all repositories.
+// Owner is the user that owns all repositories, either directly or through an Organization.
 const Owner = "shop"
 
 // configuration omits the costly parts of a start that no test needs: the key for OAuth2, the translations and the search index.
@@ -119,6 +119,13 @@ func Start(t testing.TB, address string) *Server {
 func (s *Server) CreateToken(t testing.TB, scopes string) string {
 	t.Helper()
 	return s.createToken(t, Owner, scopes)
+}
+
+// CreateUser creates a user, and returns a token of that user with the given comma-separated scopes.
+func (s *Server) CreateUser(t testing.TB, name, scopes string) string {
+	t.Helper()
+	s.administer(t, "admin user create --username "+name+" --email "+name+"@example.com --random-password --must-change-password=false")
+	return s.createToken(t, name, scopes)
 }
 
 func (s *Server) createToken(t testing.TB, user, scopes string) string {
