@@ -187,7 +187,23 @@ func (o *Observation) readLonePod(source *corev1.Pod) (pod, bool) {
 	return p, isRelevant && source.DeletionTimestamp == nil
 }
 
-// NeedsRelease reports whether o's container gets its version together with other workloads, whose Pods are then part of its trial.
+// NeedsRelease reports whether o's container gets its version together with other workloads, and their Pods can matter to its trial.
+// They always do before a trial has begun, because the first sight can be late enough to prove a version before any update cites it.
 func NeedsRelease(u *candorv1alpha1.ImageUpdate, o *Observation) bool {
-	return o.updatesWholePod && imageupdate.OriginKey(u.Status.Origin) != "" && o.pods.has(works)
+	if !o.updatesWholePod || imageupdate.OriginKey(u.Status.Origin) == "" {
+		return false
+	}
+	if o.Renewal.IsAwaited {
+		return o.pods.has(works)
+	}
+
+	releases := listReleases(u, o)
+	return o.pods.has(func(p pod) bool {
+		r, isNew := identify(p.image, u.Spec.Image, releases)
+		if !isNew || !p.works {
+			return false
+		}
+		rollout := find(u, o.Container, r)
+		return rollout == nil || rollout.Trial.StartTime.IsZero()
+	})
 }

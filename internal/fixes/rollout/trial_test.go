@@ -86,6 +86,25 @@ func TestTheTrialOfAChartCoversItsWholeRelease(t *testing.T) {
 	}
 }
 
+func TestAReleaseIsReadOnlyIfATrialCanGainTime(t *testing.T) {
+	for name, test := range map[string]struct {
+		u               *candorv1alpha1.ImageUpdate
+		tag             string
+		isAwaited, want bool
+	}{
+		"before the upgrade":          {newUpdate("staging", "Deployment"), oldTag, false, false},
+		"at the first sight":          {newUpdate("staging", "Deployment"), newTag, false, true},
+		"in a trial that is awaited":  {beginTrial(), newTag, true, true},
+		"in a trial that none awaits": {beginTrial(), newTag, false, false},
+	} {
+		test.u.Status.Origin = &candorv1alpha1.Origin{Kind: "HelmRelease", Name: "web"}
+		o := observe(test.u, start, podSpec{test.tag, "ready", time.Hour})
+		o.updatesWholePod = true
+		o.Renewal.IsAwaited = test.isAwaited
+		NewWithT(t).Expect(NeedsRelease(test.u, o)).To(Equal(test.want), name)
+	}
+}
+
 func TestAThirdRestartCausesOneReading(t *testing.T) {
 	g, u, now := NewWithT(t), beginTrial(), start.Add(48*time.Hour)
 	pod := podSpec{newTag, "ready", time.Second}.build(now)

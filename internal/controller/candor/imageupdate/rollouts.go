@@ -132,14 +132,14 @@ func (r *podReader) observe(
 	}
 
 	o, err := r.read(ctx, u, u.Namespace, c)
-	if err == nil && renewal.IsAwaited && rollout.NeedsRelease(u, o) {
+	o.Renewal = renewal
+	if err == nil && rollout.NeedsRelease(u, o) {
 		err = r.Cluster.ObserveRelease(ctx, u.Namespace, o, func(workload reader.Ref) (bool, error) { return r.isDeployedWith(ctx, u, workload) })
 	}
 	if err != nil {
 		return nil, err
 	}
 
-	o.Renewal = renewal
 	r.observations.Add(key, reading{o, u.Generation, retry, change}, observationTTL)
 	return o, nil
 }
