@@ -134,6 +134,7 @@ NoBetterImage: Normal, ImageUpdate
 NoCandidates: none
 ImageIgnored: none
 Scanning: none
+RolloutFailed: Warning, ImageUpdate
 Obsolete: none
 TagsListed: none
 TagNotVersioned: Warning, ImageUpdate

@@ -25,8 +25,11 @@ func splitFields(status *candorv1alpha1.ImageUpdateStatus) {
 	}
 
 	for i := range status.Rollouts {
-		switch r := &status.Rollouts[i]; {
-		case r.State == candorv1alpha1.RolloutFailed && !r.OutageTime.IsZero():
+		r := &status.Rollouts[i]
+		followsEnd := !r.EndTime.IsZero() && !r.OutageTime.Before(&r.EndTime) // an outage begins while the workload has the version
+
+		switch {
+		case r.State == candorv1alpha1.RolloutFailed && followsEnd:
 			r.DeletionTime, r.OutageTime = r.OutageTime, metav1.Time{}
 		case r.State == candorv1alpha1.RolloutRunning && r.Trial == candorv1alpha1.Trial{}:
 			r.Trial = seenOnce(r.ReadyTime)

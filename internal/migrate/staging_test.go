@@ -57,12 +57,19 @@ func TestEachFactOfStagingGetsItsOwnField(t *testing.T) {
 
 func TestTheDeletionOfAFailedWorkloadIsNoOutage(t *testing.T) {
 	then := metav1.NewTime(time.Date(2027, time.January, 4, 0, 0, 0, 0, time.UTC))
+	later := metav1.NewTime(then.Add(time.Hour))
 	status := candorv1alpha1.ImageUpdateStatus{Rollouts: []candorv1alpha1.Rollout{
-		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, OutageTime: then}, {State: candorv1alpha1.RolloutRunning, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, EndTime: then, OutageTime: then},
+		{State: candorv1alpha1.RolloutRunning, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, OutageTime: then, EndTime: later},
 	}}
 	ImageUpdateStatus(&status)
 
 	NewWithT(t).Expect(status.Rollouts).To(Equal([]candorv1alpha1.Rollout{
-		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, DeletionTime: then}, {State: candorv1alpha1.RolloutRunning, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, EndTime: then, DeletionTime: then},
+		{State: candorv1alpha1.RolloutRunning, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, OutageTime: then},
+		{State: candorv1alpha1.RolloutFailed, ContainerStartTime: then, OutageTime: then, EndTime: later},
 	}))
 }

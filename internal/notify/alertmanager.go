@@ -23,8 +23,7 @@ import (
 const (
 	// alertInterval is the longest time between two plans, each of which resends the alerts for Findings and for the budget.
 	alertInterval = 5 * time.Minute
-	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
-	// because an alert keeps firing until its end time.
+	// maxClockSkew is how far another clock may be ahead of the manager's.
 	maxClockSkew = time.Minute
 	// staleAlertPeriod is how long the alert of a Stale Finding keeps firing, so that a short scanner outage does not resolve it. A
 	// longer findingLifetime replaces it.
@@ -119,7 +118,7 @@ func (a alertPlanner) alertMessages(findings []*candorv1alpha1.Finding) []Messag
 		if exhausted.Status == metav1.ConditionTrue {
 			alerts = append(alerts, sinkformat.FiringAlert(labels, annotations, changed, a.now))
 		} else if timeRemaining(changed, sinkformat.AlertLifetime, a.now) > 0 {
-			alerts = append(alerts, resolvedAlert(labels, annotations, changed, a.now))
+			alerts = append(alerts, sinkformat.ResolvedAlert(labels, annotations, changed, a.now))
 		}
 	}
 
@@ -150,13 +149,13 @@ func (a alertPlanner) findingAlerts(f *candorv1alpha1.Finding) []sinkformat.Aler
 	case staleAlertEnded:
 		severity = f.Status.Severity
 		if timeRemaining(v.alertEnd, lifetime, a.now) > 0 { // After a lifetime, the firing alert has expired by itself.
-			alerts = append(alerts, resolvedAlert(a.findingLabels(f, severity), findingAnnotations(f), v.alertEnd, a.now))
+			alerts = append(alerts, sinkformat.ResolvedAlert(a.findingLabels(f, severity), findingAnnotations(f), v.alertEnd, a.now))
 		}
 	}
 	// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
 	previous := previousStateOf(f).severity()
 	if previous != "" && previous != severity && timeRemaining(changed, lifetime, a.now) > 0 {
-		alerts = append(alerts, resolvedAlert(a.findingLabels(f, previous), findingAnnotations(f), changed, a.now))
+		alerts = append(alerts, sinkformat.ResolvedAlert(a.findingLabels(f, previous), findingAnnotations(f), changed, a.now))
 	}
 	return alerts
 }
@@ -167,13 +166,6 @@ func (a alertPlanner) findingLifetime() time.Duration {
 		return time.Duration(o.LifetimeHours) * time.Hour
 	}
 	return sinkformat.AlertLifetime
-}
-
-func resolvedAlert(labels, annotations map[string]string, end, now time.Time) sinkformat.Alert {
-	if latest := now.Add(-maxClockSkew); end.After(latest) {
-		end = latest
-	}
-	return sinkformat.Alert{Labels: labels, Annotations: annotations, EndsAt: end.UTC()}
 }
 
 func (a alertPlanner) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {

@@ -18,8 +18,9 @@
 //	chatPlanner     chat.go          Slack, Teams and email: one line for each changed ID, at once or in the daily message
 //	alertPlanner    alertmanager.go  Alertmanager: all open Findings, every five minutes, and short-lived alerts for other changes
 //
-// Read program.go first, with state.go and events.go. updates.go has the messages about image updates. For chat, continue with news.go and
-// judge.go for the messages that are sent at once, daily.go and overview.go for the daily ones, and followups.go for the endings of updates.
+// Read program.go first, with state.go and events.go. updates.go has the messages about image updates, and alarms.go those about
+// failed rollouts. For chat, continue with news.go and judge.go for the messages that are sent at once, daily.go and overview.go for the
+// daily ones, and followups.go for the endings of updates.
 //
 // # Terms
 //
@@ -51,6 +52,7 @@
 //	window        the GroupingDelay, for which the oldest event waits so that others can join its message
 //	storm         25 or more changes in quick succession, as after an update of the scanner's database
 //	offer         an ImageUpdate's proposal or trade-off
+//	alarm         a workload that has failed with an update, or is down with it; a crowd stands for many with the same version
 //	receipt       the fields that the delivery of a message sets in the sink's status
 //	wait          the time until the controller plans again, unless a resource changes first; maxWait, one day, means that nothing is due
 //

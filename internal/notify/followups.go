@@ -40,9 +40,11 @@ type followUp struct {
 	isUrgent bool
 	// isAnnounced is true if the sink has received the version in any state.
 	isAnnounced bool
-	// crowd is set for an alarm, and is the same for all of its kind about one version.
+	// isAlarm is true if an alarm has told the sink all about the step.
+	isAlarm bool
+	// crowd is set for a request for a review, and is the same for all that are about one version.
 	crowd string
-	// since tells the message about an alarm or its end from that about an earlier one.
+	// since tells the message about such a request or its end from that about an earlier one.
 	since time.Time
 }
 
@@ -128,17 +130,17 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 	f.stepRecord = stepRecord{subjectOf(u, step.Candidate), hash(state)[:stateLength]}
 	f.isAnnounced = r.hasReceived(u, step.Candidate, received)
 	switch {
-	case step.Failure != nil:
-		f.stepRecord = failureRecord(u, step)
-		f.crowd = crowdOfFailure(step.Failure)
-		f.since = step.Failure.FailureTime.Time
+	case step.Failure != nil && r.receivesAlarms() && step.Correction == "":
+		f.isAlarm = true
+	case step.Failure != nil: // Another release to take is news for the daily message.
+		f.state = hash("failure", step.Correction)[:stateLength]
 	case isDiscredited(step, f.isAnnounced):
-		f.state = (failurePrefix + hash(step.PullRequest, string(defect), step.Correction))[:stateLength]
+		f.state = (reviewPrefix + hash(step.PullRequest, string(defect), step.Correction))[:stateLength]
 		f.crowd = crowdOfReview(step.Candidate)
 		f.since = step.Candidate.RolloutResult.Time.Time
 	}
 
-	f.isEnding = defect != "" || f.crowd != "" || isDeclinedExploitFix(step)
+	f.isEnding = defect != "" || f.crowd != "" || step.Failure != nil || isDeclinedExploitFix(step)
 	f.awaitsPerson = awaitsPerson(step)
 	f.isUrgent = f.awaitsPerson && r.isForNewExploit(u, step)
 	return f
@@ -241,10 +243,14 @@ func listChanged(list []followUp, received stepRecords, hasAllRecords bool) []fo
 	hasAllRecords = hasAllRecords && len(received) < maxStepRecords
 	return slices.DeleteFunc(slices.Clone(list), func(f followUp) bool {
 		state := received.stateOf(f.subject)
-		if state == "" {
+		switch {
+		case f.isAlarm:
+			return true
+		case state == "":
 			return !hasAllRecords && !f.isEnding
+		default:
+			return state == f.state
 		}
-		return state == f.state
 	})
 }
 

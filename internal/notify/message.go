@@ -195,6 +195,7 @@ func (m Message) withEvents(events []pendingEvent) Message {
 // Record marks m as delivered in the sink's status. A time that is zero in the receipt keeps its stored value. It is also called
 // for an empty message, which is never sent, and for a dispensable one that the sink has rejected.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
+	status.Alarms = m.recordAlarms(status.Alarms)
 	status.GreetingTime = cmp.Or(m.receipt.GreetingTime, status.GreetingTime)
 	status.SummaryTime = cmp.Or(m.receipt.SummaryTime, status.SummaryTime)
 	status.LastDigestTime = cmp.Or(m.receipt.LastDigestTime, status.LastDigestTime)

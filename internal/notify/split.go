@@ -28,7 +28,7 @@ type division struct {
 }
 
 // Split returns two parts to send instead of m. It separates m's overview from the rest. Without an overview, it halves the events (after
-// it has moved any steps out), or else the lines, the steps or the image updates. If nothing is left to divide, the result is one short
+// it has moved any steps out), or else the lines, the steps, the image updates or the alarms. If nothing is left to divide, the result is one short
 // form of m. That form exists only for a sink of the type Slack, and a message with a step, an update or advice that is too long for
 // Discord. Otherwise, Split returns nil, as it does for Alertmanager's list of open Findings.
 func (m Message) Split() []Message {
@@ -54,6 +54,8 @@ func (m Message) Split() []Message {
 		m.pending = nil // the first part records the events
 	case len(m.Updates) > 1:
 		first, second = m.splitUpdates()
+	case len(m.Alarms) > 1:
+		first, second = m.withAlarms(m.Alarms[:len(m.Alarms)/2]), m.withAlarms(m.Alarms[len(m.Alarms)/2:])
 	case m.CanShorten():
 		m.IsShortened = true
 		m.Key = hash(m.Key, "shortened")
@@ -159,7 +161,7 @@ func (m Message) IsChatPart() bool { return m.division != nil && sinkformat.Form
 // Finding or ImageUpdate waits for m or its whole, as with a summary or a digest. A chat sink's first message is never dispensable,
 // because it is the test of whether the sink works.
 func (m Message) IsDispensable() bool {
-	if len(m.pending) > 0 || len(m.Updates) > 0 || m.isFirst {
+	if len(m.pending) > 0 || len(m.Updates) > 0 || len(m.Alarms) > 0 || m.isFirst {
 		return false
 	}
 	return m.division == nil || m.division.whole.IsDispensable()

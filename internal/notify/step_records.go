@@ -52,10 +52,6 @@ func (r *recipient) listSubjects() sets.Set[string] {
 	subjects := sets.New[string]()
 	for i := range r.Updates {
 		u := &r.Updates[i]
-		for j := range u.Status.Rollouts {
-			deployed := &u.Status.Rollouts[j]
-			subjects.Insert(failureSubject(u, deployed, false), failureSubject(u, deployed, true), crowdOfFailure(deployed))
-		}
 		if u.Status.State == candorv1alpha1.UpdateObsolete {
 			continue
 		}
@@ -86,7 +82,7 @@ func parseStepRecords(stored string) stepRecords {
 }
 
 // recordSteps returns the stored value with the steps that m delivers. If the list is full, the oldest records are dropped, and those
-// of alarms last.
+// of requests for a review last.
 func (m Message) recordSteps(stored string) string {
 	earlier := parseStepRecords(stored)
 	if m.liveSubjects != nil { // only a daily message has the result of listSubjects, and prunes the records
@@ -100,7 +96,7 @@ func (m Message) recordSteps(stored string) string {
 		return isRepeated
 	})
 	for i := len(records) - 1; i >= 0 && len(records) > maxStepRecords; i-- {
-		if !strings.HasPrefix(records[i].state, failurePrefix) {
+		if !strings.HasPrefix(records[i].state, reviewPrefix) {
 			records = slices.Delete(records, i, i+1)
 		}
 	}

@@ -133,7 +133,7 @@ func (c chatPlanner) addDigestSteps(m *Message, followUps []followUp) bool {
 
 	m.liveSubjects = c.listSubjects()
 	for _, f := range followUps { // A step that did not fit keeps its old record, so that it is still a change in the next digest.
-		if !slices.ContainsFunc(postponed, func(other followUp) bool { return other.subject == f.subject }) {
+		if !f.isAlarm && !slices.ContainsFunc(postponed, func(other followUp) bool { return other.subject == f.subject }) {
 			m.stepRecords = append(m.stepRecords, f.stepRecord)
 		}
 	}

@@ -101,7 +101,7 @@ type planner interface {
 	keepsStates() bool
 }
 
-// plannerAt selects the planner for the kind of sink. The messages about image updates have no planner, and updates.go checks the kind.
+// plannerAt selects the planner for the kind of sink. The messages about image updates and alarms have no planner.
 func (t Target) plannerAt(now time.Time) (planner, *recipient) {
 	r := t.recipientAt(now)
 	switch format := sinkformat.FormatOf(t.Sink); {
@@ -122,6 +122,7 @@ func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	p := Plan{Status: r.status, Wait: maxWait}
 	rules.plan(&p, list)
 	r.addUpdates(&p)
+	r.addAlarms(&p)
 	t.setOwnerNamespaces(p.Messages, list)
 	if rules.keepsStates() {
 		// No sink is notified of a lower severity, but it is recorded, so that a later increase counts as an escalation.

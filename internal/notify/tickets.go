@@ -67,7 +67,7 @@ func (m *AlertMemory) complete(alerts []sinkformat.Alert, lifetime time.Duration
 			// The alert has expired in Alertmanager, or all replicas have received its end.
 			delete(m.sent, id)
 		case !isListed[id]:
-			resolved = append(resolved, resolvedAlert(earlier.labels, nil, earlier.lastFiring, now))
+			resolved = append(resolved, sinkformat.ResolvedAlert(earlier.labels, nil, earlier.lastFiring, now))
 		}
 	}
 	return append(firing, resolved...)
@@ -110,7 +110,7 @@ func (a alertPlanner) previousOwnerAlerts(f *candorv1alpha1.Finding) []sinkforma
 	if previous != "" {
 		labels["owner"] = previous
 	}
-	return []sinkformat.Alert{resolvedAlert(labels, findingAnnotations(f), changed, a.now)}
+	return []sinkformat.Alert{sinkformat.ResolvedAlert(labels, findingAnnotations(f), changed, a.now)}
 }
 
 // withTicketDetails adds the annotations for a ticket to f's firing alert. Alertmanager ignores a changed annotation until the route's
@@ -137,7 +137,7 @@ func (a alertPlanner) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha
 	}
 	labels := maps.Clone(alert.Labels)
 	labels["alertname"], labels["key"] = "CandorFindingChanged", hash(fmt.Sprintf("%q", alert.Annotations))
-	return []sinkformat.Alert{alert, resolvedAlert(labels, nil, changed, a.now)}
+	return []sinkformat.Alert{alert, sinkformat.ResolvedAlert(labels, nil, changed, a.now)}
 }
 
 // describePlan returns f's upgrade plan with one step per line. If the plan cannot be read now, it returns the command that shows it.

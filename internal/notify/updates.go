@@ -5,17 +5,20 @@ package notify
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -38,7 +41,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 	}
 
 	if sinkformat.FormatOf(r.Sink).IsChat {
-		r.addFailures(plan)
+		r.addReviews(plan)
 	}
 
 	pending, wait := r.listPendingUpdates(plan)
@@ -128,7 +131,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// A program may deploy whatever it receives, but this offer needs a person's decision.
 			continue
 		case isChat && step.AwaitsRollout:
-			// Git already has the version. If the rollout needs a person, addFailures or the digest reports that.
+			// Git already has the version. If the rollout needs a person, an alarm or the digest reports that.
 			continue
 		case isDeclined && !isLinkDue:
 			// A declined version is proposed again only if it has since become the fix for a new exploit.
@@ -137,15 +140,16 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			// The message waits for the new pull request, because the link to the old one would be useless.
 			plan.checkWithin(max(r.GroupingDelay, changingRecheck))
 			continue
-		case step.Reason == candorv1alpha1.ReasonNoProposal:
-			// The pull request controller has not seen the proposal yet. A short wait lets the message have the link.
+		case awaitsCheck(step) && !imageupdate.RemovesNewExploit(u.Status.Offer(), r.now):
+			// No second message would bring the link, so the first one waits for the result, however long the scan's queue is.
+			unfinished = append(unfinished, u)
+			continue
+		case awaitsCheck(step):
+			// The fix for a new exploit waits only briefly. Its link follows in a message of its own.
 			unfinished = append(unfinished, u)
 		}
 
-		// The wait starts with the oldest pending offer, which is dated by its ImageUpdate's Ready condition.
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
-			oldest = ready.LastTransitionTime.Time
-		}
+		oldest = findings.Earliest(oldest, offerTime(u))
 		pending = addUpdate(pending, newUpdate(u, step, link))
 	}
 
@@ -153,6 +157,54 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 		return pending, timeRemaining(oldest, maxScanDelay, r.now)
 	}
 	return pending, timeRemaining(oldest, r.GroupingDelay, r.now)
+}
+
+// awaitsCheck reports whether a pull request can follow as soon as Candor has scanned the offer again, or has checked it in Git.
+func awaitsCheck(step nextstep.Step) bool {
+	isChecking := step.Reason == candorv1alpha1.ReasonNoProposal || step.Reason == string(candorv1alpha1.WaitScan)
+	return isChecking && step.State == nextstep.Waiting && step.PullRequest == ""
+}
+
+// offerTime returns since when u's offer can be announced. After a trial or the minimum age, u has been Ready for days, so the opening of
+// the pull request dates the offer.
+func offerTime(u *candorv1alpha1.ImageUpdate) time.Time {
+	var latest time.Time
+	for _, c := range u.Status.Conditions {
+		isOpening := c.Type == candorv1alpha1.ConditionPullRequest && c.Status == metav1.ConditionTrue
+		if c.Type == candorv1alpha1.ConditionReady || isOpening {
+			latest = later(latest, c.LastTransitionTime.Time)
+		}
+	}
+	return latest
+}
+
+// MayCauseMessage reports whether a change to an ImageUpdate can make a message due. after is empty for a deletion.
+func MayCauseMessage(before, after *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	offer := imageupdate.WithLinkedOffer(after).Status.Offer()
+	switch {
+	case LinkKey(before, now) != LinkKey(after, now), !slices.Equal(summarizeFailures(before), summarizeFailures(after)):
+		return true
+	case offer == nil:
+		return false
+	case !equality.Semantic.DeepEqual(imageupdate.WithLinkedOffer(before).Status.Offer(), offer):
+		return true
+	default:
+		return awaitsCheck(nextstep.Of(before)) && !awaitsCheck(nextstep.Of(after))
+	}
+}
+
+// summarizeFailures returns a text for each of u's alarms, and for each version that needs a review because of a rollout.
+func summarizeFailures(u *candorv1alpha1.ImageUpdate) []string {
+	var failures []string
+	for _, a := range rollout.ListAlarms(u) {
+		failures = append(failures, fmt.Sprint(a.Alarm))
+	}
+	for i := range u.Status.Candidates {
+		if c := &u.Status.Candidates[i]; imageupdate.HasBadRollout(c) {
+			failures = append(failures, c.Digest+string(u.Status.State))
+		}
+	}
+	return failures
 }
 
 // isWorthAwaiting reports whether a message waits for the images that are being scanned, or checked in Git. In chat, the fix for a new

@@ -129,11 +129,14 @@ func TestChatReceivesTheCommandAtTheEndOfLongAdvice(t *testing.T) {
 	s.Expect(s.lastText()).To(ContainSubstring(command))
 }
 
-func TestAProposalWaitsForTheCheckInGit(t *testing.T) {
+func TestOnlyTheFixForANewExploitStopsWaitingForTheCheckInGit(t *testing.T) {
 	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
 	target, u := newUpdateTarget("Slack", now), newProposal("nginx", now)
 	u.Status.Conditions = append(u.Status.Conditions, metav1.Condition{Type: "PullRequest", Reason: candorv1alpha1.ReasonNoProposal})
 	updates := []candorv1alpha1.ImageUpdate{u}
+	g.Expect(updateMessages(target, updates, now.Add(maxScanDelay))).To(BeEmpty())
+
+	u.Status.Proposal.Urgency = candorv1alpha1.Urgency{Exploited: true, ExploitedDate: now.Format(time.DateOnly)}
 	g.Expect(updateMessages(target, updates, now.Add(time.Minute))).To(BeEmpty())
 	g.Expect(updateMessages(target, updates, now.Add(maxScanDelay))).To(HaveLen(1))
 }

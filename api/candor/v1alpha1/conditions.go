@@ -444,3 +444,9 @@ const (
 	// rejects the API key, the model name or the model's settings.
 	ReasonModelInvalid = "ModelInvalid"
 )
+
+// Reasons that only events have.
+const (
+	// ReasonRolloutFailed means that a workload has failed with an update, or is down with it.
+	ReasonRolloutFailed = "RolloutFailed"
+)

@@ -26,7 +26,7 @@ const (
 )
 
 // EventType is a type of event that Candor sends notifications about.
-// +kubebuilder:validation:Enum=Created;Escalated;Recurred;Resolved;SuppressionEnded;Exploited;DueSoon;Overdue;BudgetExhausted;Digest;NewEntries;FixAvailable;EntriesFixed;UpdateProposed;Suppressed
+// +kubebuilder:validation:Enum=Created;Escalated;Recurred;Resolved;SuppressionEnded;Exploited;DueSoon;Overdue;BudgetExhausted;Digest;NewEntries;FixAvailable;EntriesFixed;UpdateProposed;Suppressed;RolloutFailed
 type EventType string
 
 // Event types.
@@ -62,6 +62,9 @@ const (
 	// EventSuppressed means that a Suppression hides entries of an open Finding. It is sent only to the sinks of ClusterSignalPolicies.
 	// Webhook, CloudEvents and Alertmanager sinks must list it.
 	EventSuppressed EventType = "Suppressed"
+	// EventRolloutFailed means that a workload has failed with an update or is down with it, or that this has ended. A sink that lists
+	// UpdateProposed also receives it.
+	EventRolloutFailed EventType = "RolloutFailed"
 )
 
 // WebhookSinkName is the name of the sink defined by spec.webhook.
@@ -211,6 +214,46 @@ type EmailOptions struct {
 	// password or with smtps://.
 	// +optional
 	TLS EmailTLS `json:"tls,omitempty"`
+}
+
+// Alarm is a workload that has failed with an update, or is down with it. An Alarm without a name stands for several workloads.
+type Alarm struct {
+	// namespace is the namespace of the workload.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Namespace string `json:"namespace,omitempty"`
+
+	// kind is the kind of the workload.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// name is the name of the workload.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+
+	// version names the image or the chart with its version, as in "nginx 1.27.5".
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Version string `json:"version,omitempty"`
+
+	// down is true if none of the workload's Pods works.
+	// +optional
+	Down bool `json:"down,omitempty"`
+
+	// staging is true if the workload is in staging.
+	// +optional
+	Staging bool `json:"staging,omitempty"`
+
+	// stuckPod is a Pod that Kubernetes does not replace, although the workload has another version now.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	StuckPod string `json:"stuckPod,omitempty"`
+
+	// startTime is the time since which the workload is down, or else the time of its failure.
+	// +optional
+	StartTime metav1.Time `json:"startTime,omitzero"`
 }
 
 // RefusedRecipient is a recipient for whom the mail server did not accept a mail.
@@ -377,6 +420,12 @@ type SinkStatus struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=4096
 	NotifiedSteps string `json:"notifiedSteps,omitempty"`
+
+	// alarms lists the failed rollouts that the sink has received, and whose end it has yet to receive. This field is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=512
+	Alarms []Alarm `json:"alarms,omitempty"`
 
 	// deadlinesTime is the time up to which a chat or Email sink has been notified of the deadlines of vulnerabilities.
 	// +optional

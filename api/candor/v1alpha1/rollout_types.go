@@ -128,6 +128,14 @@ type Rollout struct {
 	// +optional
 	OutageTime metav1.Time `json:"outageTime,omitzero"`
 
+	// failedBefore is true if the workload was already failing when the rollout began.
+	// +optional
+	FailedBefore bool `json:"failedBefore,omitempty"`
+
+	// staging is true if the fixes.after of a policy names the workload's namespace or cluster.
+	// +optional
+	Staging bool `json:"staging,omitempty"`
+
 	// deletionTime is the time when Candor saw that the workload of a failed rollout was gone. The failure ends seven days later.
 	// +optional
 	DeletionTime metav1.Time `json:"deletionTime,omitzero"`

@@ -192,6 +192,16 @@ spec:
         description: Access to a Git repository has failed for 30 minutes. Candor opens no pull requests there, even for exploited vulnerabilities.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorGitAccessFailing.md
 
+    # Candor has already waited for lasting evidence, so the alert does not wait again.
+    - alert: CandorRolloutFailed
+      expr: max by (namespace, down, staging) (candor_failed_rollouts{job="candor"}) > 0
+      labels:
+        severity: '{{ if and (eq $labels.down "true") (eq $labels.staging "false") }}critical{{ else }}warning{{ end }}'
+      annotations:
+        summary: 'A workload {{ if eq $labels.down "true" }}is down{{ else }}has failed{{ end }} with an image update{{ if eq $labels.staging "true" }} in staging{{ end }}.'
+        description: "Affected workloads: {{ $value }}. For their names and the way back, run kubectl candor updates -A."
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorRolloutFailed.md
+
     # Conflicts alone cause an error rate of less than 10%. The alert waits 30 minutes to ignore short API server outages.
     - alert: CandorReconcileErrors
       expr: |

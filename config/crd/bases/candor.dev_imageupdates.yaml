@@ -3677,6 +3677,10 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    failedBefore:
+                      description: failedBefore is true if the workload was already
+                        failing when the rollout began.
+                      type: boolean
                     failureTime:
                       description: failureTime is the time when Candor saw the rollout
                         fail. It stays if the workload recovers.
@@ -3696,6 +3700,10 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    staging:
+                      description: staging is true if the fixes.after of a policy
+                        names the workload's namespace or cluster.
+                      type: boolean
                     startTime:
                       description: startTime is the time when Candor first saw the
                         rollout.

@@ -64,6 +64,7 @@ type Metrics struct {
 	vex                                          *vexCollector
 	owners                                       *ownersCollector
 	sources                                      *sourcesCollector
+	alarms                                       *alarmsCollector
 }
 
 // NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
@@ -119,6 +120,7 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 		},
 		owners:  newOwnersCollector(c),
 		sources: newSourcesCollector(c),
+		alarms:  newAlarmsCollector(c),
 		vex: &vexCollector{
 			cache: c,
 			byReason: prometheus.NewDesc("candor_vex_sources",
@@ -170,7 +172,7 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
 		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex, m.containers, m.coveredContainers,
 		m.suppressedContainers,
-		m.owners, m.sources,
+		m.owners, m.sources, m.alarms,
 	}
 }
 

@@ -48,6 +48,11 @@ func (r *Row) isDeployed() bool {
 	return r.record.URL != "" && rollout.IsDeployed(r.Update, r.Other.Version) && rollout.FindAlarm(r.Update) == nil
 }
 
+// hasBadVersion reports whether a workload has failed with the version, or has gone back from it. No check in Git can change that.
+func (r *Row) hasBadVersion() bool {
+	return imageupdate.HasBadRollout(r.Candidate) || imageupdate.IsRolledBack(r.Candidate)
+}
+
 // lacksEvidence reports whether the recorded pull request is not ready, even if the server has no conflict or failed check.
 func (r *Row) lacksEvidence() bool {
 	return r.mayChangeMore() || r.followsDecline() || r.record.Caveat == candorv1alpha1.CaveatRetitled || r.isUnconfirmed()

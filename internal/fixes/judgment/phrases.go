@@ -89,6 +89,18 @@ func describeBadRollout(r *Row) Phrase {
 	return Phrase{Before: "Review", After: " before you merge it, because " + imageupdate.DescribeBadResult(result)}
 }
 
+// describeOutdated cannot advise a review, because the pull request may have another image that is harmful.
+func describeOutdated(r *Row) Phrase {
+	switch {
+	case imageupdate.IsRolledBack(r.Candidate):
+		return Phrase{Before: doNotMerge, After: ", because a workload has run this version, and has gone back"}
+	case imageupdate.HasBadRollout(r.Candidate):
+		return Phrase{Before: doNotMerge, After: ", because " + imageupdate.DescribeBadResult(r.Candidate.RolloutResult)}
+	default:
+		return Phrase{Before: doNotMerge, After: " before Candor has checked it again"}
+	}
+}
+
 func describeStagingFirst(r *Row) Phrase {
 	return Phrase{Before: doNotMerge, After: " yet, because staging comes first", Advice: staging.Describe(r.Candidate, true)}
 }

@@ -149,7 +149,7 @@ var rules = []Rule{
 	{
 		Effect: Wait, Reason: candorv1alpha1.ReasonNoProposal, // no rule above this one may advise a merge
 		applies: func(r *Row) bool { return r.isOutdated },
-		step:    phrase(doNotMerge, " before Candor has checked it again"),
+		step:    describeOutdated,
 	},
 	{
 		Effect: Wait, Reason: candorv1alpha1.ReasonRolloutPending, // the server may not show the merge yet

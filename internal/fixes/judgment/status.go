@@ -125,7 +125,7 @@ func (r *Row) read() *Row {
 	rank := slices.IndexFunc(rules, func(rule Rule) bool { return rule.Objection == objection })
 
 	isForSameImage := r.stored.Version == r.Other.Version && r.stored.Digest == r.Other.Digest
-	r.isOutdated = r.stored.Objection == "" || !isForSameImage || r.findRank() < rank
+	r.isOutdated = r.stored.Objection == "" || !isForSameImage || (r.findRank() < rank && !r.hasBadVersion())
 	r.hasUnknownObjection = rank < 0
 
 	needsGraverWarning := r.findRank() < rank // the rules read both fields, so the rank can have changed

@@ -43,8 +43,7 @@ func stepOfAwaited(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) S
 // describeAge returns a warning if the Candidate is younger than the minimum age, but does not wait. The warning would read as a
 // recommendation of a version that was declined or has failed.
 func describeAge(s Step) Sentences {
-	isAdvisedAgainst := s.State == Declined || s.Failure != nil || imageupdate.HasBadRollout(s.Candidate)
-	if isAdvisedAgainst || !imageupdate.IsProposedEarly(s.Candidate) {
+	if s.DescribeObjection() != "" || !imageupdate.IsProposedEarly(s.Candidate) {
 		return nil
 	}
 	return say(RoleWarning, own("The image is new"), own(", and has not reached the minimum age, but it removes an exploited vulnerability."))

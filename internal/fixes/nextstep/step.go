@@ -21,6 +21,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
 // State says who has to act on an update.
@@ -86,6 +87,8 @@ type Step struct {
 	Namespace string `json:"-"`
 	// Failure is set if the step is the way back from a rollout that has failed, or has brought its workload down.
 	Failure *candorv1alpha1.Rollout `json:"-"`
+	// Alarm is set if one of the workloads has failed with an update, even if the step is a pull request for another version.
+	Alarm *rollout.Alarm `json:"-"`
 	// Correction is the later release that the step names, because the Candidate has failed or was taken back. It can be empty.
 	Correction string `json:"-"`
 
@@ -154,6 +157,9 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 
 	step := stepOf(linked, now).withCorrection(linked)
 	step.Namespace = u.Namespace
+	if r := rollout.FindAlarm(linked); r != nil {
+		step.Alarm = new(rollout.NewAlarm(linked, r))
+	}
 	step.body = step.body.withLinks(addresses)
 	step.notes = listNotes(linked, step)
 	step.later = describeLater(linked, step)

@@ -11,36 +11,30 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
-// findProblem returns the rollout that the step is about, or nil. An open pull request comes first if it sets another version, or if it
-// may just have been merged. However, no problem waits for a Git server that fails.
+// findProblem returns the rollout that the step is about, or nil. An open pull request comes first if it sets another version, which can
+// be the way out. However, no problem waits for a Git server that fails.
 func findProblem(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Rollout {
 	r := rollout.FindProblem(u)
 	if r == nil || !HasPullRequest(u) || imageupdate.ClassifyReason(conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason).IsGitFailure {
 		return r
 	}
 
-	pr := u.Status.PullRequest
-	isChecked := r.State != candorv1alpha1.RolloutFailed || judgment.Stored(u, pr.URL).Objection != candorv1alpha1.ObjectionNone
-	if pr.Tag == r.Version() && isChecked {
+	if u.Status.PullRequest.Tag == r.Version() {
 		return r
 	}
 	return nil
 }
 
-// stepOfProblem is for a result of findProblem.
+// stepOfProblem is for a result of rollout.ListProblems.
 func stepOfProblem(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Step {
 	step := Step{
 		State: NeedsPerson, Reason: string(candorv1alpha1.ObstacleFailed), AwaitsRollout: true, Candidate: imageupdate.FindVersion(u, r.Version()),
 		Obstacle: &candorv1alpha1.Obstacle{Cause: candorv1alpha1.ObstacleFailed, Kind: r.Container.Kind, Namespace: u.Namespace, Name: r.Container.Name},
-	}
-	if rollout.IsAlarm(r) {
-		step.Failure = r
 	}
 	if isMerged(u) && u.Status.PullRequest.Tag == r.Version() {
 		step.merged = u.Status.PullRequest.URL
@@ -49,47 +43,27 @@ func stepOfProblem(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Ste
 		step.Summary = fmt.Sprintf("The update of %s to %s needs a person.", path.Base(u.Spec.Image.Repository), cmp.Or(r.Version(), r.Digest))
 	}
 
-	cause := obstacle.Advice{
-		Cause: rollout.DescribeProblem(u.Namespace, r), Lead: "To find the Pods, run", Command: "kubectl get pods -n " + u.Namespace,
-	}
+	diagnosis := say(RoleAction, own("To find the Pods, run "), quote("kubectl get pods -n "+u.Namespace), own("."))
 	switch {
 	case r.StuckPod != "":
-		cause.Lead = "Delete that Pod, which Kubernetes does not replace, with"
-		cause.Command = "kubectl delete pod " + r.StuckPod + " -n " + u.Namespace
-		cause.Cause += " Its Pod " + r.StuckPod + " still has that version."
-		step.body = say(RoleAction, quote(cause.String()))
+		diagnosis = nil
 	case r.State == candorv1alpha1.RolloutBlocked:
 		step.Reason = string(candorv1alpha1.UpdateRolloutBlocked)
 		step.Obstacle.Cause = candorv1alpha1.ObstacleNotReady
-		step.body = slices.Concat(say(RoleAction, own("Help the rollout to finish.")), say(RoleAction, quote(cause.String())), step.describeOutage())
-	default:
-		if r.Cause == candorv1alpha1.FailureDeployer && obstacle.IsDeployerFailing(u) {
-			step.Obstacle = obstacle.Of(u)
-			step.Reason = string(step.Obstacle.Cause)
-			cause = obstacle.AfterMerge(step.Obstacle)
-		}
-		step.body = slices.Concat(step.describeWayBack(), say(RoleAction, quote(cause.String())))
+	case r.Cause == candorv1alpha1.FailureDeployer && obstacle.IsDeployerFailing(u):
+		step.Obstacle = obstacle.Of(u)
+		step.Reason = string(step.Obstacle.Cause)
+		diagnosis = say(RoleAction, quote(obstacle.AfterMerge(step.Obstacle).String()))
 	}
+
+	if !rollout.IsAlarm(r) {
+		step.body = slices.Concat(say(RoleAction, own(helpRollout)), say(RoleAction, quote(rollout.DescribeProblem(u.Namespace, r))), diagnosis)
+		return step
+	}
+
+	step.Failure = r
+	step.body = slices.Concat(describeWayBack(u, r), diagnosis)
 	return step
-}
-
-func (s Step) describeWayBack() Sentences {
-	if s.merged == "" {
-		return say(RoleAction, own("Go back to the previous version, or deploy a later release."))
-	}
-	return say(RoleAction, own("Revert "), linkTo(s.merged), own(", or deploy a later release."))
-}
-
-// describeOutage offers the way back from a blocked rollout only if the workload is down.
-func (s Step) describeOutage() Sentences {
-	switch {
-	case s.Failure == nil:
-		return nil
-	case s.merged == "":
-		return say(RoleWarning, own("The workload is down."), own(" If the cause lasts, go back to the previous version."))
-	default:
-		return say(RoleWarning, own("The workload is down."), own(" If the cause lasts, revert "), linkTo(s.merged), own("."))
-	}
 }
 
 // WithWitness adds where and why a version that the step names has failed or was taken back. updates has the ImageUpdates that the

@@ -14,8 +14,9 @@ import (
 
 func TestTheStepFollowsWhatTheClusterHasShown(t *testing.T) {
 	const (
-		crash = "rollouts: [{container: {kind: StatefulSet, name: db}, tag: 1.0.1, digest: a, state: Failed, cause: Crash}], "
-		later = "candidates: [{tag: 1.0.2, verdict: Better, removed: {total: 2}, added: {total: 0}}], "
+		crash  = "rollouts: [{container: {kind: StatefulSet, name: db}, tag: 1.0.1, digest: a, state: Failed, cause: Crash}], "
+		outage = "outageTime: '2026-11-30T10:00:00Z'"
+		later  = "candidates: [{tag: 1.0.2, verdict: Better, removed: {total: 2}, added: {total: 0}}], "
 
 		merged = "pullRequest: {state: Merged, url: URL, tag: 1.0.1, digest: a}, conditions: [{type: PullRequest, reason: PullRequestMerged}], "
 		open   = "pullRequest: {state: Open, url: URL, tag: 1.0.1, digest: a}, "
@@ -34,20 +35,27 @@ func TestTheStepFollowsWhatTheClusterHasShown(t *testing.T) {
 		state  State
 		step   string
 	}{
-		"a crash":                   {crash + merged + failed, NeedsPerson, "^Revert URL, or deploy a later release. StatefulSet /db has failed .* crashing"},
-		"a crash with a correction": {crash + merged + later + failed, NeedsPerson, "^Revert URL.* The later release 1.0.2 removes 2"},
-		"a crash without a merge":   {crash + failed, NeedsPerson, "^Go back to the previous version"},
-		"a crash without a Finding": {crash + merged, NeedsPerson, "^Revert URL"},
+		"a crash":                            {crash + merged + failed, NeedsPerson, "^StatefulSet /db has failed .* crashing. Its old Pods still serve. Revert URL, or deploy"},
+		"a crash with a correction":          {crash + merged + later + failed, NeedsPerson, "Revert URL.* The later release 1.0.2 removes 2"},
+		"a crash without a merge":            {crash + failed, NeedsPerson, "Go back to the previous version"},
+		"a crash without a Finding":          {crash + merged, NeedsPerson, "Revert URL"},
+		"an outage":                          {with(crash, outage) + merged + failed, NeedsPerson, "^StatefulSet /db is down since 2026-11-30 10:00 UTC with .*1.0.1, .* Revert URL"},
+		"an outage before the merge is seen": {with(crash, outage) + open + failed, NeedsPerson, "^StatefulSet /db is down .* Do not merge URL, and revert it if"},
+		"an outage after the revert":         {with(crash, outage) + reverted + failed, NeedsPerson, "is down .* check that the revert of URL is deployed"},
+		"an outage beside another pull request": {
+			with(crash, outage) + strings.Replace(open, "1.0.1, digest: a", "1.0.2, digest: b", 1) + "proposal: {tag: 1.0.2, digest: b, verdict: Better}",
+			Ready, "^StatefulSet /db is down .* Merge URL",
+		},
 		"a failing deployer": {
-			strings.Replace(crash, "Crash", "Deployer", 1) + flux + merged + failed, NeedsPerson, "^Revert URL.* Flux rolled it back",
+			strings.Replace(crash, "Crash", "Deployer", 1) + flux + merged + failed, NeedsPerson, "Revert URL.* Flux rolled it back",
 		},
 		"a reverted crash":               {crash + reverted + failed, Declined, "^A user reverted"},
-		"a Pod that outlasts the revert": {with(crash, "stuckPod: db-1") + reverted + failed, NeedsPerson, "^StatefulSet .* Delete that Pod.*kubectl delete pod db-1 "},
+		"a Pod that outlasts the revert": {with(crash, "stuckPod: db-1") + reverted + failed, NeedsPerson, "^StatefulSet .* does not replace the Pod.*kubectl delete pod db-1 "},
 		"a crash while Git fails": {
-			crash + open + "conditions: [{type: PullRequest, status: 'False', reason: GitUnavailable}], " + failed, NeedsPerson, "^Go back .* crashing",
+			crash + open + "conditions: [{type: PullRequest, status: 'False', reason: GitUnavailable}], " + failed, NeedsPerson, "crashing.* Go back ",
 		},
-		"a full node":                  {blocked + merged + proposal("null"), NeedsPerson, `^Help .* is blocked, because no node has room[^R]*"\.$`},
-		"a full node without old Pods": {with(blocked, "outageTime: '2026-11-30T10:00:00Z'") + merged + proposal("null"), NeedsPerson, "is down. If the cause lasts, revert URL.$"},
+		"a full node":                  {blocked + merged + proposal("null"), NeedsPerson, `^Help .* is blocked, because no node has room[^R]*\.$`},
+		"a full node without old Pods": {with(blocked, outage) + merged + proposal("null"), NeedsPerson, "is down .* If the cause lasts, revert URL"},
 		"a stronger version that has failed": {
 			"candidates: [{tag: 1.0.2, verdict: Better, removed: {total: 2}, rolloutResult: {state: Failed, otherNamespace: true}}], " + proposal("null"),
 			NeedsPerson, "The release 1.0.2 removes more, but this version has failed in another namespace.$",
@@ -78,4 +86,18 @@ func TestAShortStepKeepsWhatTheClusterHasShown(t *testing.T) {
 
 	short, _ := Of(u).Sentences(noon).Fit(0)
 	NewWithT(t).Expect(short.String()).To(ContainSubstring("In another namespace, all Pods were ready"))
+}
+
+func TestAFailureElsewhereIsNamedBeforeTheNextCheckInGit(t *testing.T) {
+	const open = "proposal: {tag: 1.0.1, digest: a, verdict: Better, rolloutResult: {state: Failed, otherNamespace: true}}, " +
+		"pullRequest: {state: Open, url: URL, tag: 1.0.1, digest: a, judgments: "
+
+	for judgments, want := range map[string]string{
+		"[{url: URL, version: 1.0.1, objection: None}]}": "^Review URL .* has failed in another namespace",
+		"[]}": "^Do not merge URL .*, because this version has failed in another namespace",
+	} {
+		step := Of(parseUpdate(t, open+judgments))
+		NewWithT(t).Expect(step.Describe(noon)).To(MatchRegexp(want))
+		NewWithT(t).Expect(step.DescribeObjection()).To(Equal("has failed elsewhere"))
+	}
 }

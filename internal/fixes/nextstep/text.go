@@ -21,6 +21,7 @@ const (
 // together.
 func (s Step) Sentences(now time.Time) Sentences {
 	return slices.Concat(
+		s.describeAlarm(),
 		s.lead,
 		s.describeWait(now),
 		s.describeAction(),
@@ -46,10 +47,17 @@ func (s Step) Key() string {
 
 // withTexts sets the fields that programs read.
 func (s Step) withTexts() Step {
-	s.Message = slices.Concat(s.lead, s.body, s.declinedFix).String()
+	s.Message = slices.Concat(s.describeAlarm(), s.lead, s.body, s.declinedFix).String()
 	s.Cause = s.cause.String()
 	s.Later = s.later.String()
 	return s
+}
+
+func (s Step) describeAlarm() Sentences {
+	if s.Alarm == nil {
+		return nil
+	}
+	return describeWorkload(*s.Alarm)
 }
 
 func (s Step) describeWait(now time.Time) Sentences {

@@ -6,6 +6,7 @@
 //	Observation   reduces a workload, its Pods and its Jobs to their images and their trouble
 //	Record        turns an Observation into an ImageUpdate's status.rollouts
 //	Sighting      reduces Pods to what continues or interrupts a trial
+//	ListAlarms    returns the workloads that have failed with a version, or are down with it
 //	ApplyResults  gives each candidate the gravest result among the ImageUpdates that learn from each other
 //
 // Two questions stay apart: whether a workload needs a person, and whether the version is to blame. Only a container that has started

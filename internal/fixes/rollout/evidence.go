@@ -24,8 +24,8 @@ type evidence struct {
 	own, others pods
 	// isInTemplate is true if the workload's template has the release, and isReplaced if it is known to have another image.
 	isInTemplate, isReplaced bool
-	// wasFailing is true if the workload did not work before the update.
-	wasFailing bool
+	// wasFailing is true if the workload does not work without the update. hadFailed is true if an earlier Observation has shown that.
+	wasFailing, hadFailed bool
 	// isUndone is true if the release is merged, and its HelmRelease has failed. isChart is true if Helm itself can have refused it.
 	isUndone, isChart bool
 }
@@ -105,6 +105,10 @@ func (e evidence) findObstacle(r *candorv1alpha1.Rollout) candorv1alpha1.Failure
 
 // isOutage reports whether a workload that should have Pods has none that works or may be about to.
 func (e evidence) isOutage(r *candorv1alpha1.Rollout) bool {
+	if r.State == candorv1alpha1.RolloutFailed { // no Pod with the version is about to work
+		return e.Container.Kind != cronJobKind && !e.isIdle() && len(e.others.without(isDown)) == 0
+	}
+
 	all := slices.Concat(e.own, e.others)
 	return all.all(isDown) || (len(all) == 0 && e.workload.wantsPods && r.State == candorv1alpha1.RolloutBlocked)
 }

@@ -59,10 +59,10 @@ func Recheck(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer, 
 	need := func(other time.Duration) { interval = min(cmp.Or(interval, other), other) }
 
 	for _, r := range u.Status.Rollouts {
-		isUndecided := r.EndTime.IsZero() && (r.State != candorv1alpha1.RolloutRunning || !r.OutageTime.IsZero())
+		isUndecided := !r.OutageTime.IsZero() || (r.EndTime.IsZero() && r.State != candorv1alpha1.RolloutRunning)
 		switch {
 		case r.Container != c:
-		case isUndecided && now.Sub(r.StartTime.Time) < startDeadline:
+		case isUndecided && now.Sub(later(r.StartTime.Time, r.EndTime.Time)) < startDeadline:
 			need(startRecheck)
 		case isUndecided:
 			need(failureRecheck)
@@ -114,8 +114,9 @@ func MayChange(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer
 	isEnding := source.DeletionTimestamp != nil || p.isFinished
 
 	r, isNew := identify(p.image, u.Spec.Image, listReleases(u, o))
-	if !isNew { // the baseline matters only if there is a version to deploy
-		return isNewFailure && u.Status.Offer() != nil && !isDeployedTo(u, c, "")
+	if !isNew {
+		changesBaseline := isNewFailure && u.Status.Offer() != nil && !isDeployedTo(u, c, "") // it matters only if there is a version to deploy
+		return changesBaseline || (isEnding && hasServingAlarm(u, c))
 	}
 
 	switch rollout := find(u, c, r); {
@@ -138,5 +139,12 @@ func isDeployedTo(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContai
 	return slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool {
 		isVersion := version == "" || r.Version() == version
 		return r.Container == c && r.EndTime.IsZero() && isVersion
+	})
+}
+
+// hasServingAlarm reports whether a container has failed with a version, while its old Pods keep the workload up.
+func hasServingAlarm(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.AffectedContainer) bool {
+	return slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool {
+		return r.Container == c && r.EndTime.IsZero() && IsAlarm(&r) && r.OutageTime.IsZero()
 	})
 }

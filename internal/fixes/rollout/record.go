@@ -22,6 +22,7 @@ func Record(u *candorv1alpha1.ImageUpdate, o *Observation) {
 	learnDigests(u, o)
 	releases := listReleases(u, o)
 	identified := func(i image) (release, bool) { return identify(i, u.Spec.Image, releases) }
+	hadFailed := slices.Contains(u.Status.FailingWorkloads, nameWorkload(o.Container))
 	recordBaseline(u, o, o.pods.without(func(p pod) bool { _, isNew := identified(p.image); return isNew }))
 
 	merged, isMerged := findMerged(u)
@@ -31,7 +32,7 @@ func Record(u *candorv1alpha1.ImageUpdate, o *Observation) {
 		e := evidence{
 			Observation: o, others: current.without(has), wasFailing: slices.Contains(u.Status.FailingWorkloads, nameWorkload(o.Container)),
 			isInTemplate: has(pod{image: o.workload.template}), isReplaced: o.workload.template.contradicts(image{r.tag, r.digest, true}),
-			isChart: r.chartVersion != "",
+			isChart: r.chartVersion != "", hadFailed: hadFailed,
 		}
 		if e.isInTemplate || current.has(has) { // earlier runs count only while the workload has the release
 			e.own = o.pods.without(func(p pod) bool { return !has(p) })
@@ -89,7 +90,7 @@ func findOrStart(u *candorv1alpha1.ImageUpdate, r release, e evidence) *candorv1
 
 	rollout := candorv1alpha1.Rollout{
 		Container: e.Container, Tag: r.tag, Digest: r.digest, ChartVersion: r.chartVersion,
-		State: candorv1alpha1.RolloutStarting, StartTime: stamp(e.Time),
+		State: candorv1alpha1.RolloutStarting, StartTime: stamp(e.Time), FailedBefore: e.hadFailed,
 	}
 	switch {
 	case e.isPresent():
@@ -121,7 +122,7 @@ func makeRoom(u *candorv1alpha1.ImageUpdate, isForFailure bool) bool {
 // findDispensable returns the index of an ended rollout, or -1. Any other yields only to a failure, or two rollouts would displace each
 // other again and again.
 func findDispensable(u *candorv1alpha1.ImageUpdate, isForFailure bool) int {
-	i := slices.IndexFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() && !awaitsRevert(u, &r) })
+	i := slices.IndexFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() && !isCurrent(u, &r) })
 	if i < 0 && isForFailure {
 		return slices.IndexFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool { return r.State != candorv1alpha1.RolloutFailed })
 	}
@@ -141,6 +142,7 @@ func find(u *candorv1alpha1.ImageUpdate, container candorv1alpha1.AffectedContai
 func advance(r *candorv1alpha1.Rollout, e evidence) {
 	if e.isPresent() && !r.EndTime.IsZero() {
 		restart(r, e.Time)
+		r.FailedBefore = e.hadFailed
 	}
 	if e.own.has(func(p pod) bool { return p.hasStarted || p.hasFault() && !p.isRun }) {
 		setOnce(&r.ContainerStartTime, e.Time)
@@ -162,14 +164,22 @@ func advance(r *candorv1alpha1.Rollout, e evidence) {
 		r.DeletionTime = metav1.Time{}
 	}
 
+	dateOutage(r, e)
+	r.Trial = e.continueTrial(r)
+}
+
+// dateOutage sets or clears the rollout's outageTime. Pods that are starting leave it as it is.
+func dateOutage(r *candorv1alpha1.Rollout, e evidence) {
 	switch {
-	case r.State != candorv1alpha1.RolloutFailed && e.isPresent() && e.isOutage(r):
+	case e.IsGone, e.own.has(works), e.others.has(works):
+		r.OutageTime = metav1.Time{}
+	case e.isPresent() && e.isOutage(r):
 		setOnce(&r.OutageTime, e.Time)
-	case r.State == candorv1alpha1.RolloutFailed, !e.isPresent(), e.isIdle(), e.own.has(works), e.others.has(works):
+	case IsAlarm(r) && (e.isPresent() || e.workload.wantsPods):
+		// Only a Pod that works ends an alarm's outage. The previous version can fail too, as after a migration of its data.
+	case !e.isPresent(), e.isIdle():
 		r.OutageTime = metav1.Time{}
 	}
-
-	r.Trial = e.continueTrial(r)
 }
 
 // restart is for a version that is deployed a second time. A failure stands until a Pod works.

@@ -19,28 +19,29 @@ import (
 // maxFirstRun is how long an obsolete ImageUpdate waits for a workload's first Pod with the version. It covers a monthly CronJob.
 const maxFirstRun = 35 * 24 * time.Hour
 
-// ListProblems returns the rollouts that need a user: the alarms last, and otherwise in the order of the status. A revert ends that need,
-// even if the Pods lag behind, unless one of them is stuck.
+// ListProblems returns the rollouts that need a user: the alarms last, from the least to the most urgent, and otherwise in the order of
+// the status.
 func ListProblems(u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.Rollout {
 	var blocked, alarms []*candorv1alpha1.Rollout
 	for i := range u.Status.Rollouts {
-		r := &u.Status.Rollouts[i]
-		isCurrent := r.StuckPod != "" || awaitsRevert(u, r) || (r.EndTime.IsZero() && !isReverted(u, r))
-
-		switch {
-		case isCurrent && IsAlarm(r):
+		switch r := &u.Status.Rollouts[i]; {
+		case !isCurrent(u, r):
+		case IsAlarm(r):
 			alarms = append(alarms, r)
-		case isCurrent && r.State == candorv1alpha1.RolloutBlocked:
+		case r.State == candorv1alpha1.RolloutBlocked:
 			blocked = append(blocked, r)
 		}
 	}
+
+	slices.SortStableFunc(alarms, func(a, b *candorv1alpha1.Rollout) int { return compareAlarms(b, a) })
 	return append(blocked, alarms...)
 }
 
-// IsAlarm reports whether a rollout has failed, or has brought down a workload that worked.
-func IsAlarm(r *candorv1alpha1.Rollout) bool {
-	isOutage := r.State == candorv1alpha1.RolloutBlocked && !r.OutageTime.IsZero() && !isFault(r.Cause)
-	return r.State == candorv1alpha1.RolloutFailed || r.StuckPod != "" || isOutage
+// isCurrent reports whether a rollout's problem still needs a user. A revert ends that need, even if the Pods lag behind, unless the
+// workload is down or one of its Pods is stuck.
+func isCurrent(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
+	isDeployed := r.EndTime.IsZero() && !IsReverted(u, r)
+	return isDeployed || IsDown(r) || r.StuckPod != "" || awaitsRevert(u, r)
 }
 
 // awaitsRevert reports whether a deployer has undone a failed rollout. Only a user can revert the merge.
@@ -88,8 +89,8 @@ func HasRecovered(r *candorv1alpha1.Rollout) bool {
 	return r.Cause != "" && r.EndTime.IsZero() && hasWorkingPod && !IsAlarm(r)
 }
 
-// isReverted reports whether Git has lost the version since the rollout failed.
-func isReverted(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
+// IsReverted reports whether Git has lost the version since the rollout failed.
+func IsReverted(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool {
 	pr := u.Status.PullRequest
 	return pr != nil && pr.State == candorv1alpha1.PullRequestReverted && pr.Digest == r.Digest
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -31,6 +33,17 @@ func NameOf(cluster string) string { return unsafeInName.ReplaceAllString(cluste
 // ListsCluster reports whether a cluster is staging.
 func ListsCluster(after *candorv1alpha1.Staging, cluster string) bool {
 	return cluster != "" && slices.ContainsFunc(after.Clusters, func(listed string) bool { return NameOf(listed) == NameOf(cluster) })
+}
+
+// Includes reports whether a namespace with some labels is staging. after can be nil. A selector for all namespaces leaves none that comes
+// later, so it includes none.
+func Includes(after *candorv1alpha1.Staging, cluster string, namespace labels.Set) bool {
+	if after == nil {
+		return false
+	}
+
+	selector, err := metav1.LabelSelectorAsSelector(after.NamespaceSelector)
+	return ListsCluster(after, cluster) || (err == nil && !selector.Empty() && selector.Matches(namespace))
 }
 
 // isOwn reports whether an environment is a workload's own staging, given their owners or the results of HashOwner. Each can be empty.

@@ -54,11 +54,15 @@ func printRemedies(w io.Writer, r searchResult, affected int, flags string, now 
 
 	remedied := 0
 	for _, u := range r.updates {
-		remedied += len(u.Findings)
+		remedied += u.CountRemedied()
 	}
-	if remedied == 0 {
+	switch {
+	case len(r.updates) == 0:
 		printLine(w, "No update is known to remove %s.", none)
-	} else {
+	case remedied == 0:
+		printLine(w, "No recommended update removes %s:", none)
+		fmt.Fprintln(w)
+	default:
 		printLine(w, "Updates remove %s from %d of %s:", some, remedied, findings.FormatCount(affected, "container"))
 		fmt.Fprintln(w)
 	}
@@ -66,7 +70,7 @@ func printRemedies(w io.Writer, r searchResult, affected int, flags string, now 
 	causes := nextstep.Causes{}
 	for _, u := range r.updates {
 		place := withCluster(u.Cluster, triage.FormatNames(u.Namespaces))
-		printLine(w, "%s (%s in %s)", u.Title(), findings.FormatCount(len(u.Findings), "container"), place)
+		printLine(w, "%s (%s in %s)", u.Heading(), findings.FormatCount(len(u.Findings), "container"), place)
 		printLine(w, "%s: %s", u.State.Label(), causes.Shorten(u.Step, u.Title()).Describe(now))
 		fmt.Fprintln(w)
 	}

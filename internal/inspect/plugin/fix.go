@@ -227,7 +227,7 @@ func printOmittedEntries(w io.Writer, plan triage.FindingPlan) {
 func printUpdate(w io.Writer, u *triage.Update, now time.Time) {
 	step := u.NextStep
 	heading := "ImageUpdate " + u.Name
-	if step.Candidate != nil {
+	if step.Candidate != nil && step.Failure == nil {
 		heading += ": " + step.Summary + " " + u.Declined
 	}
 	lines := []string{heading, step.State.Label() + ": " + step.Describe(now)}

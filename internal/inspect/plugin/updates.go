@@ -33,8 +33,9 @@ func (o *options) newUpdatesCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "updates", Short: "Show the pull requests to merge, and the other updates", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show each image or chart for which a policy enables fixes, starting with the
-most urgent. Namespaces share an image's row if they have the same next step.
-Each row has one of these states:
+most urgent. A workload that has failed with an update comes first, and JSON
+sets down if none of its Pods works. Namespaces share an image's row if they
+have the same next step. Each row has one of these states:
 
 - ReadyToMerge: a pull request changes nothing but one update, and a recent scan
   shows that its image is better. This is advice to the person who merges. In

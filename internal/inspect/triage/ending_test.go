@@ -105,7 +105,7 @@ func TestAnUpdateIsNotCompletedWhileItsPodsFail(t *testing.T) {
 		Container: candorv1alpha1.AffectedContainer{Finding: fixed.Name}, Tag: "2", State: candorv1alpha1.RolloutFailed,
 	}}
 	g.Expect(ListCompletedUpdates(updates, selected, noon)).To(BeEmpty())
-	g.Expect(ListUpdates(updates, selected, noon)).To(HaveExactElements(HaveField("Message", HavePrefix("Go back"))))
+	g.Expect(ListUpdates(updates, selected, noon)).To(HaveExactElements(HaveField("Message", ContainSubstring("Go back"))))
 
 	updates[0].Status.Rollouts[0].State = candorv1alpha1.RolloutRunning
 	g.Expect(ListCompletedUpdates(updates, selected, noon)).To(HaveLen(1))

@@ -52,6 +52,8 @@ type UpdateRow struct {
 	PullRequestTitle string    `json:"title,omitempty"`
 	ReadyUntil       time.Time `json:"readyUntil,omitzero"`
 	IsVerified       bool      `json:"verified,omitempty"`
+	// IsDown is true if a workload has no working Pod since its update.
+	IsDown bool `json:"down,omitempty"`
 	nextstep.Step
 	// ImageUpdates holds NAMESPACE/NAME, and Workloads holds NAMESPACE/KIND/NAME. All four lists are sorted.
 	Namespaces   []string `json:"namespaces"`
@@ -70,7 +72,7 @@ type UpdateRow struct {
 
 // NewUpdateRow describes one ImageUpdate with its step, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate, step nextstep.Step) *UpdateRow {
-	row := &UpdateRow{Step: step}
+	row := &UpdateRow{Step: step, IsDown: step.Alarm != nil && step.Alarm.Down}
 	if nextstep.HasPullRequest(u) {
 		row.ChangesOtherEnvironments = ptr.Deref(u.Status.PullRequest.OtherEnvironments, true)
 	}
@@ -181,8 +183,8 @@ func listContainers(u *candorv1alpha1.ImageUpdate) []candorv1alpha1.AffectedCont
 	return containers
 }
 
-// sortManagingFirst puts the ImageUpdates with an open pull request first. The first ImageUpdate of a Helm release provides the step of its
-// row, and only one of them manages the release's pull request.
+// sortManagingFirst puts the ImageUpdates with an alarm first, and then those with an open pull request. The first ImageUpdate of a Helm
+// release provides the step of its row, and only one of them manages the release's pull request.
 func sortManagingFirst(updates []candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
 	sorted := make([]*candorv1alpha1.ImageUpdate, len(updates))
 	for i := range updates {
@@ -190,6 +192,7 @@ func sortManagingFirst(updates []candorv1alpha1.ImageUpdate) []*candorv1alpha1.I
 	}
 	slices.SortFunc(sorted, func(a, b *candorv1alpha1.ImageUpdate) int {
 		return cmp.Or(
+			trueFirst(rollout.FindAlarm(a) != nil, rollout.FindAlarm(b) != nil),
 			trueFirst(a.Status.PullRequest.IsOpen(), b.Status.PullRequest.IsOpen()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	return sorted
@@ -248,14 +251,19 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 	r.IsOverdue = worst.IsOverdue
 }
 
-// CompareUpdates follows the order of the rows' Tasks, which is by urgency. However, an update that continues without a user comes after
-// the other Tasks, unless it is for an exploited vulnerability. Tasks without Pods follow, and rows without a Task come last.
+// CompareUpdates puts the alarms first, and then follows the order of the rows' Tasks, which is by urgency. However, an update that continues
+// without a user comes after the other Tasks, unless it is for an exploited vulnerability. Tasks without Pods follow, and rows without a
+// Task come last.
 func CompareUpdates(a, b *UpdateRow) int {
+	if a.Alarm != nil && b.Alarm != nil {
+		return rollout.CompareAlarms(*a.Alarm, *b.Alarm)
+	}
+
 	byTask := trueFirst(a.task != nil, b.task != nil)
 	if a.task != nil && b.task != nil {
 		byTask = nextstep.CompareTasks(a.task, b.task)
 	}
-	return cmp.Or(byTask, a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+	return cmp.Or(trueFirst(a.Alarm != nil, b.Alarm != nil), byTask, a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
 }
 
 // assignTasks gives each row the most urgent Task of its Findings. It computes the Tasks from all selected Findings, even those without a
@@ -301,6 +309,19 @@ func (r *UpdateRow) Title() string {
 		title += " → " + shortenDigest(r.Version)
 	}
 	return title
+}
+
+// Heading is like Title, but ends with the reason why Candor does not recommend the version, if there is one.
+func (r *UpdateRow) Heading() string {
+	return strings.TrimSpace(r.Title() + " " + r.DescribeObjection())
+}
+
+// CountRemedied returns the number of the row's containers, or zero if Candor does not recommend its version.
+func (r *UpdateRow) CountRemedied() int {
+	if r.DescribeObjection() != "" {
+		return 0
+	}
+	return len(r.Findings)
 }
 
 func shortenDigest(version string) string {

@@ -45,7 +45,7 @@ func NewUpdate(indexed *nextstep.Update) *Update {
 	return update
 }
 
-// AddUpdates sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it was declined.
+// AddUpdates sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it has failed or was declined.
 func AddUpdates(problems []Problem, index nextstep.Index) {
 	for i := range problems {
 		p := &problems[i]
@@ -55,7 +55,7 @@ func AddUpdates(problems []Problem, index nextstep.Index) {
 		}
 
 		p.Update = NewUpdate(u)
-		if u.State != nextstep.Declined {
+		if u.DescribeObjection() == "" {
 			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(u.Candidate), imageupdate.DescribeEffect(u.Candidate))
 		}
 	}

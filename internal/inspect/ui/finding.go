@@ -29,6 +29,8 @@ const (
 
 type findingPage struct {
 	problemRow
+	// Alarm is nil unless the workload has failed with an update.
+	Alarm       *alarm
 	Finding     *candorv1alpha1.Finding
 	ScanTime    time.Time
 	Steps       []triage.WhyRow
@@ -67,6 +69,9 @@ type detailRow struct {
 func buildFinding(ctx context.Context, v *view) (any, error) {
 	if s, problem := findFinding(v.query, v.states); problem != nil {
 		p := v.describeFinding(ctx, s.index, problem)
+		if a := triage.FindAlarm(s.index.Updates, p.Finding); a != nil {
+			p.Alarm = &alarm{Alarm: *a}
+		}
 		p.Failures, p.FailureWarnings = listFailures(ctx, s, p.Finding)
 		if len(p.Failures) > 0 { // the stored messages can contradict the current ones
 			p.problemRow = v.newProblemRow(inCluster[*triage.Problem]{s.index, problem.WithoutMessages()})

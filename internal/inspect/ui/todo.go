@@ -29,7 +29,10 @@ type todoSection struct{ Todo todo }
 
 // todo lists what to do now.
 type todo struct {
-	Tasks []*task
+	// Alarms holds the most urgent workloads that have failed with an update, and OtherAlarms counts the rest.
+	Alarms      []alarm
+	OtherAlarms int
+	Tasks       []*task
 	// Rebuilds holds the advice to rebuild an image. It is nearly the same for each image, so the page folds it into one line.
 	Rebuilds []note
 	// SharedExploits holds the exploits that need a step although no Finding in the scope has them.
@@ -157,7 +160,10 @@ func (v *view) listTodo() todo {
 		}
 		tasks = append(tasks, t)
 	}
-	return todo{tasks, rebuilds, v.listSharedExploits(), v.listOtherProblems(len(tasks) > 0)}
+
+	alarms := v.listAlarms()
+	shown := min(len(alarms), maxTasks)
+	return todo{alarms[:shown], len(alarms) - shown, tasks, rebuilds, v.listSharedExploits(), v.listOtherProblems(len(tasks) > 0)}
 }
 
 func (v *view) newTaskUpdate(t *nextstep.Task, causes nextstep.Causes) *update {

@@ -73,6 +73,9 @@ func (u *update) IsReady() bool { return u.State == nextstep.Ready }
 
 // Class returns the style of the state.
 func (u *update) Class() string {
+	if u.State == nextstep.Waiting && u.DescribeObjection() != "" { // it waits for another release
+		return "warning"
+	}
 	return map[nextstep.State]string{nextstep.Ready: "good", nextstep.Blocked: "bad", nextstep.NeedsPerson: "warning"}[u.State]
 }
 

@@ -6,6 +6,7 @@ package sinkformat
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,6 +16,9 @@ import (
 const (
 	// AlertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
 	AlertLifetime = 30 * time.Minute
+	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
+	// because an alert keeps firing until its end time.
+	maxClockSkew = time.Minute
 	// maxAlertIDs is the maximum number of IDs in the annotation ids.
 	maxAlertIDs = 100
 )
@@ -33,8 +37,8 @@ func (a Alert) IsFiring() bool { return a.StartsAt != nil }
 // alertsBody returns m's alerts. Any other message becomes one short-lived alert, because a changed annotation on a Finding's own alert
 // would notify no one. The key label makes each message a new alert.
 func (m Message) alertsBody() []Alert {
-	if len(m.Alerts) > 0 {
-		return m.Alerts
+	if m.Kind == KindAlerts {
+		return m.ListAlerts()
 	}
 	wording := m.describe(maxChatItems)
 	wording.quoteCode() // Alertmanager's templates for Slack escape nothing
@@ -54,6 +58,14 @@ func (m Message) alertsBody() []Alert {
 	}
 	labels := AddCommonLabels(name, m.Cluster, map[string]string{"namespace": m.Namespace, "severity": severity, "key": m.Key})
 	return WithURL([]Alert{FiringAlert(labels, annotations, m.Time, m.Time)}, m.Page.Overview(m.Namespace))
+}
+
+// ListAlerts returns the alerts in a message of KindAlerts, and none for another kind.
+func (m Message) ListAlerts() []Alert {
+	if m.Kind != KindAlerts {
+		return nil
+	}
+	return slices.Concat(m.Alerts, m.alarmAlerts())
 }
 
 // alertSummary returns a text such as "CVE-2026-1234 new in team-a". Unlike a chat title, it is read by programs, and the alert's label has
@@ -93,6 +105,14 @@ func FiringAlert(labels, annotations map[string]string, since, now time.Time) Al
 	}
 	since = since.UTC()
 	return Alert{Labels: labels, Annotations: annotations, StartsAt: &since, EndsAt: now.Add(AlertLifetime).UTC()}
+}
+
+// ResolvedAlert returns an alert that has ended.
+func ResolvedAlert(labels, annotations map[string]string, end, now time.Time) Alert {
+	if latest := now.Add(-maxClockSkew); end.After(latest) {
+		end = latest
+	}
+	return Alert{Labels: labels, Annotations: annotations, EndsAt: end.UTC()}
 }
 
 // AddCommonLabels adds the alertname and cluster labels, and drops any label with an empty value.

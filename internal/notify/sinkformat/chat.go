@@ -95,7 +95,7 @@ func (m Message) describe(maxItems int) chatMessage {
 	case KindBudgetExhausted:
 		sections = []section{m.Budget.describe()}
 	case KindUpdates:
-		sections = m.describeUpdates(maxItems)
+		sections = slices.Concat(m.describeAlarms(), m.describeUpdates(maxItems))
 	default:
 		sections = slices.Concat(m.describeChanges(maxItems), m.describeNextStep(maxItems))
 	}

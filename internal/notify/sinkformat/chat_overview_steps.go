@@ -63,7 +63,7 @@ func (m Message) describeTodo(s Todo, room int) section {
 	lines, command := section{s.describeProblem()}, "candor fix"
 	switch t.Kind {
 	case nextstep.TakeStep:
-		lines = append(lines, describeText(u.Summary, maxChatSummary)...)
+		lines = append(lines, describeEffect(*u)...)
 	case nextstep.Rebuild: // only the advice names packages
 		left, _ := t.DescribeLeftOver().Fit(room) // the last line says where the rest is
 		lines = append(lines, describeSentences(left)...)
@@ -106,12 +106,20 @@ func (m Message) describeTodo(s Todo, room int) section {
 // describeFurtherUpdate is for a step that a digest lists without a Finding.
 func (m Message) describeFurtherUpdate(u nextstep.Step, room int) section {
 	step, isCut := describeStep(u, m.Time, room)
-	lines := slices.Concat(describeText(u.Summary, maxChatSummary), step, m.describeNamespace(u))
+	lines := slices.Concat(describeEffect(u), step, m.describeNamespace(u))
 
 	if isCut {
 		lines = append(lines, line{plain("Details: "), code("kubectl candor updates "+m.namespaceFlag(), maxChatName)})
 	}
 	return lines
+}
+
+// describeEffect says what an update removes, unless its rollout has failed.
+func describeEffect(u nextstep.Step) section {
+	if u.Failure != nil {
+		return nil
+	}
+	return describeText(u.Summary, maxChatSummary)
 }
 
 // describeNamespace says where a request to merge applies, unless the title does. The step for a rollout names its workload itself.

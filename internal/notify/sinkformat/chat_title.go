@@ -31,8 +31,10 @@ func (m Message) title() string {
 		return m.withCluster("Candor is connected to " + m.scope())
 	case m.Kind == KindBudgetExhausted:
 		return m.withCluster("LLM budget exhausted in " + m.scope())
+	case len(m.Alarms) > 0:
+		return m.alarmsTitle()
 	case m.Kind == KindUpdates && len(m.Steps) > 0:
-		return m.withCluster(m.describeFailures() + " in " + scope)
+		return m.withCluster(m.describeReviews() + " in " + scope)
 	case m.Kind == KindUpdates:
 		return m.withCluster(m.describeProposals() + " in " + scope)
 	case m.Kind == KindSummary:
@@ -467,22 +469,15 @@ func (m Message) describeProposals() string {
 	}
 }
 
-// describeFailures counts the failed rollouts among m's Steps. The other Steps need a review because of a rollout, or all have recovered.
-func (m Message) describeFailures() string {
-	failed, all := 0, 0
+// describeReviews counts m's Steps, which need a review because of a rollout elsewhere, or no longer need one.
+func (m Message) describeReviews() string {
+	all := 0
 	for _, step := range m.Steps {
 		all += 1 + step.Alike
-		if step.Update != nil && step.Update.Failure != nil {
-			failed += 1 + step.Alike
-		}
 	}
 
-	switch {
-	case m.Steps[0].Recovery != nil:
+	if m.Steps[0].Recovery != nil {
 		return findings.FormatCount(all, "image update") + " recovered"
-	case failed == 0:
-		return findings.FormatCount(all, "image update") + " to review"
-	default:
-		return findings.FormatCount(failed, "image update") + " failed"
 	}
+	return findings.FormatCount(all, "image update") + " to review"
 }

@@ -15,7 +15,7 @@ func (m Message) mention() string {
 		return ""
 	}
 
-	hasFailure := slices.ContainsFunc(m.Steps, func(t Todo) bool { return t.Update != nil && t.Update.Failure != nil })
+	hasFailure := slices.ContainsFunc(m.Alarms, func(a Alarm) bool { return a.End == "" })
 	hasExploitedEvent := slices.ContainsFunc(m.Events, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited && !e.IsInNews })
 	if hasFailure || hasExploitedEvent || slices.ContainsFunc(m.News, NewsLine.isAboutNewExploit) {
 		return m.Sink.Mention

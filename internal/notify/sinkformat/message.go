@@ -31,9 +31,9 @@ const (
 	KindEntries Kind = "Entries"
 	// KindGreeting is the first message to a chat sink whose summary must wait or is empty.
 	KindGreeting Kind = "Greeting"
-	// KindUpdates has proposed image updates.
+	// KindUpdates has proposed image updates, or alarms. A program that knows only the former finds an empty list of them.
 	KindUpdates Kind = "Updates"
-	// KindAlerts has the alerts that stand for Findings and budgets in Alertmanager.
+	// KindAlerts has the alerts that stand for Findings, budgets and alarms in Alertmanager.
 	KindAlerts Kind = "Alerts"
 )
 
@@ -60,6 +60,7 @@ type Message struct {
 	Budget  *ExhaustedBudget
 	Alerts  []Alert
 	Updates []Update
+	Alarms  []Alarm
 
 	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
 	News []NewsLine

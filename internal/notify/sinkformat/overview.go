@@ -164,9 +164,9 @@ type Todo struct {
 	Note string
 	// Withdrawal is set instead of the other fields for a proposal that is taken back.
 	Withdrawal *Withdrawal
-	// Recovery is set instead of the other fields for an alarm that has ended.
+	// Recovery is set instead of the other fields for a request for a review that has ended.
 	Recovery *Recovery
-	// Alike is the number of further ImageUpdates that have the same alarm about the same version, and that no message names.
+	// Alike is the number of further ImageUpdates that need a review of the same version, and that no message names.
 	Alike int
 }
 

@@ -25,7 +25,7 @@ func (m Message) CanShorten() bool {
 		return false
 	}
 
-	hasStep := len(m.Steps)+len(m.Updates)+len(m.Advice) > 0
+	hasStep := len(m.Steps)+len(m.Updates)+len(m.Alarms)+len(m.Advice) > 0
 	return hasStep && !m.slackBody().fitsDiscord()
 }
 

@@ -46,12 +46,12 @@ func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-// describeUpdates returns the sections for m's image updates. Its Steps are the updates whose rollout has failed or recovered, here or
+// describeUpdates returns the sections for m's image updates. Its Steps are the updates whose version has failed or recovered
 // elsewhere.
 func (m Message) describeUpdates(maxItems int) []section {
 	sections := m.describeWithdrawals()
-	for _, alarm := range m.Steps {
-		sections = append(sections, m.describeTodo(alarm, stepRoom))
+	for _, review := range m.Steps {
+		sections = append(sections, m.describeTodo(review, stepRoom))
 	}
 
 	causes := nextstep.Causes{}
@@ -117,10 +117,8 @@ func describeReach(group []Update) line {
 	}
 	namespaces := sets.List(unique)
 
-	l := line{plain("Runs in %s", findings.FormatCount(containers, "container"))}
-	if len(namespaces) > 1 {
-		l = append(l, plain(" in "), code(strings.Join(namespaces[:min(len(namespaces), maxNamed)], ", "), maxChatSummary))
-	}
+	named := strings.Join(namespaces[:min(len(namespaces), maxNamed)], ", ")
+	l := line{plain("Runs in %s in ", findings.FormatCount(containers, "container")), code(named, maxChatSummary)}
 	if more := len(namespaces) - maxNamed; more > 0 {
 		l = append(l, plain(" and %s", findings.FormatCount(more, "more namespace")))
 	}

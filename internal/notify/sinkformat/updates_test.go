@@ -29,5 +29,5 @@ func TestChatStatesEqualProposalsOnce(t *testing.T) {
 	text := bodies.Slack(m).Text
 	g.Expect(strings.Count(text, "7.0.15")).To(Equal(2))
 	g.Expect(text).To(ContainSubstring("Runs in 12 containers in `a, b, c, d, e` and 1 more namespace. Details: `kubectl candor updates -n a`"))
-	g.Expect(text).To(ContainSubstring("Runs in 2 containers. Details: `kubectl candor updates -n own`"))
+	g.Expect(text).To(ContainSubstring("Runs in 2 containers in `own`. Details: `kubectl candor updates -n own`"))
 }

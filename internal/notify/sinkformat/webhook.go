@@ -43,8 +43,9 @@ func (m Message) webhookBody() any {
 	case m.Kind == KindUpdates:
 		return struct {
 			webhookHeader
-			Updates []Update `json:"updates"`
-		}{header, m.Updates}
+			Updates []Update    `json:"updates"`
+			Alarms  []alarmBody `json:"alarms,omitempty"`
+		}{header, append([]Update{}, m.Updates...), m.alarmBodies()}
 	case m.Kind == KindEntries:
 		return struct {
 			webhookHeader

@@ -281,6 +281,14 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 			healthySeries(`candor_git_access_failures{reason="GitUnauthorized"} 0x60 3x200`, `candor_git_access_failures{reason="GitRateLimited"} 1x260`), 2 * time.Hour,
 			[]string{`CandorGitAccessFailing{namespace="candor-system", reason="GitUnauthorized", severity="warning"}`},
 		},
+		"production is down with an update, and so is staging": {
+			healthySeries(`candor_failed_rollouts{down="true", staging="false"} 0x60 1x9`, `candor_failed_rollouts{down="true", staging="true"} 0x60 2x9`,
+				`candor_failed_rollouts{down="false", staging="false"} 0x70`), 62 * time.Minute,
+			[]string{
+				`CandorRolloutFailed{namespace="candor-system", down="true", staging="false", severity="critical"}`,
+				`CandorRolloutFailed{namespace="candor-system", down="true", staging="true", severity="warning"}`,
+			},
+		},
 		"one KEV download fails":      {healthySeries(`candor_exploit_data_up{} 1x60 0x30 1x99`), 90 * time.Minute, nil},
 		"a VEXSource fails briefly":   {healthySeries(`candor_vex_sources{reason="DocumentUnavailable"} 0x60 1x30 0x99`), 90 * time.Minute, nil},
 		"a sink fails for 20 minutes": {healthySeries(`candor_notification_sinks{sink_type="Slack", reason="DeliveryFailed"} _x60 2x20 _x100`), 81 * time.Minute, nil},

@@ -1996,6 +1996,7 @@ spec:
                       - EntriesFixed
                       - UpdateProposed
                       - Suppressed
+                      - RolloutFailed
                       type: string
                     sink:
                       description: sink has the form POLICY/SINK.

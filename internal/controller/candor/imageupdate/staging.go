@@ -98,6 +98,30 @@ func (r stagingReader) planRenewal(ctx context.Context, u *candorv1alpha1.ImageU
 	return staging.RenewalFor(u, r.listFollowers(ctx, u), after)
 }
 
+// markRollouts records whether u's rollouts are in staging. after can be nil.
+func (r stagingReader) markRollouts(ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) error {
+	if len(u.Status.Rollouts) == 0 {
+		return nil
+	}
+	policies, err := cache.LoadPolicies(ctx, r.Client, u.Namespace)
+	if err != nil {
+		return err
+	}
+	namespaceLabels, err := cache.GetNamespaceLabels(ctx, r.Client, u.Namespace)
+	if err != nil {
+		return err
+	}
+
+	// Another namespace's SignalPolicy does not count, or any team could keep an outage in production from paging.
+	isStaging := staging.Includes(after, r.cluster, namespaceLabels) || slices.ContainsFunc(policies.Cluster, func(p candorv1alpha1.ClusterSignalPolicy) bool {
+		return p.Spec.Fixes != nil && staging.Includes(p.Spec.Fixes.After, r.cluster, namespaceLabels)
+	})
+	for i := range u.Status.Rollouts {
+		u.Status.Rollouts[i].Staging = isStaging
+	}
+	return nil
+}
+
 // readFacts returns nil if the update waits for no staging.
 func (r stagingReader) readFacts(ctx context.Context, p *progress) (*staging.Facts, error) {
 	u, after := p.u, p.settings.After

@@ -202,7 +202,7 @@ func (r *Reconciler) notifySink(
 	status := before
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
-		updates, err := r.listUpdates(ctx, p, target.Policies, m)
+		updates, err := r.listUpdates(ctx, p, target.Sink.Name, target.Policies, m)
 		if err != nil {
 			return 0, err
 		}

@@ -252,7 +252,7 @@ func (r *Reconciler) deliverMessage(
 	m.status = status
 	var statusErr error
 	// After a crash, the status must have what the Findings record. Otherwise, an all-clear would never be taken back, or a mail be lost.
-	if message.IsAnnouncement() || m.hasDeferredMails() {
+	if message.IsAnnouncement() || len(message.Alarms) > 0 || m.hasDeferredMails() {
 		statusErr = r.updatePolicy(ctx, target.Policy, *status)
 	}
 	m.rememberUpdates(message.Updates)
@@ -286,7 +286,7 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 	r.Metrics.CountNotification(message.Message, err)
 	m.delivery.hasAccepted = m.delivery.hasAccepted || err == nil
 	if err == nil {
-		m.delivery.firing.add(message.Alerts)
+		m.delivery.firing.add(message.ListAlerts())
 	}
 	if err == nil && message.IsChatPart() {
 		m.acceptedParts.Insert(content)

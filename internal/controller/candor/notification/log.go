@@ -32,7 +32,7 @@ func (r *Reconciler) messageLog(ctx context.Context, message sinkformat.Message)
 		return log.V(1)
 	}
 
-	var findings, updates []klog.ObjectRef
+	var findings, updates, workloads []klog.ObjectRef
 	images := sets.New[string]()
 	for _, e := range lifecycle.FirstItems(message.Events) {
 		findings = append(findings, klog.KRef(e.Namespace, e.Finding))
@@ -42,11 +42,17 @@ func (r *Reconciler) messageLog(ctx context.Context, message sinkformat.Message)
 		updates = append(updates, klog.KRef(u.Namespace, u.Name))
 		images.Insert(imageupdate.DescribeImage(u.Image))
 	}
+	for _, a := range lifecycle.FirstItems(message.Alarms) {
+		workloads = append(workloads, klog.KRef(a.Namespace, a.Name))
+	}
 
 	if len(findings) > 0 {
 		log = log.WithValues("count", len(message.Events), "Findings", findings)
 	} else if len(updates) > 0 {
 		log = log.WithValues("count", len(message.Updates), "ImageUpdates", updates)
+	}
+	if len(workloads) > 0 {
+		log = log.WithValues("count", len(message.Alarms), "workloads", workloads)
 	}
 	if images.Delete(""); len(images) > 0 {
 		log = log.WithValues("images", sets.List(images))
@@ -80,6 +86,9 @@ func listKinds(message sinkformat.Message) []string {
 		if len(u.Withdrawals) > 0 {
 			kinds.Insert(withdrawn)
 		}
+	}
+	for _, a := range message.Alarms {
+		kinds.Insert(path.Join(string(candorv1alpha1.EventRolloutFailed), string(a.End)))
 	}
 	for _, todo := range message.Steps {
 		if todo.Withdrawal != nil {

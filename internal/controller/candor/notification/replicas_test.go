@@ -106,7 +106,7 @@ func (r *replicaTest) send(sinkType candorv1alpha1.SinkType) error {
 	to := Destination{url: &url.URL{Scheme: "https", Host: r.host, Path: "/"}, header: http.Header{"Authorization": {"Bearer token"}}}
 	return r.client.Send(r.t.Context(), to, sinkformat.Message{
 		Kind: sinkformat.KindSummary, Summary: &sinkformat.Summary{}, Sink: candorv1alpha1.Sink{Type: sinkType},
-		Alerts: []sinkformat.Alert{{Labels: map[string]string{"finding": "web"}}},
+		Kind: sinkformat.KindAlerts, Alerts: []sinkformat.Alert{{Labels: map[string]string{"finding": "web"}}},
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,8 +28,10 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
 
-// listUpdates returns the ImageUpdates that p governs. It omits those whose delivery is not recorded yet.
-func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all policy.Set, m *sinkMemory) ([]candorv1alpha1.ImageUpdate, error) {
+// listUpdates returns the ImageUpdates that p governs, with the deliveries that are not recorded yet.
+func (r *Reconciler) listUpdates(
+	ctx context.Context, p *storedPolicy, sink string, all policy.Set, m *sinkMemory,
+) ([]candorv1alpha1.ImageUpdate, error) {
 	if provider.ScannerAmong(p.Spec.Providers) == "" {
 		return nil, nil
 	}
@@ -39,10 +40,16 @@ func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all polic
 		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
 	governs := p.namespaceFilter(all)
-	return slices.DeleteFunc(list.Items, func(u candorv1alpha1.ImageUpdate) bool {
-		_, isUnrecorded := m.updates[u.UID]
-		return isUnrecorded || !governs(u.Namespace) || !slices.Contains(p.Spec.Providers, imageupdate.ProviderOf(&u))
-	}), nil
+	updates := slices.DeleteFunc(list.Items, func(u candorv1alpha1.ImageUpdate) bool {
+		return !governs(u.Namespace) || !slices.Contains(p.Spec.Providers, imageupdate.ProviderOf(&u))
+	})
+
+	for i := range updates {
+		if delivered, isUnrecorded := m.updates[updates[i].UID]; isUnrecorded {
+			updates[i].Status.NotifiedDigests = map[string]string{notify.StateKey(&p.SignalPolicy, sink): notify.DeliveryKey(delivered)}
+		}
+	}
+	return updates, nil
 }
 
 // recordUpdates stores m's delivered proposals in the ImageUpdates. Later calls retry those that it cannot store.
@@ -62,26 +69,35 @@ func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m 
 	return nil
 }
 
-// watchUpdates returns a source that enqueues the sinks of one kind of policy when an ImageUpdate gets a new proposal, a pull request
-// for a new exploit, or an alarm, and when that ends.
+// watchUpdates returns a source that enqueues the sinks of one kind of policy when a change to an ImageUpdate can make a message due.
 func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.TypedSource[SinkKey] {
-	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, handler.TypedFuncs[*candorv1alpha1.ImageUpdate, SinkKey]{
-		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.ImageUpdate], queue sinkQueue) {
-			before := imageupdate.WithLinkedOffer(e.ObjectOld).Status.Offer()
-			after := imageupdate.WithLinkedOffer(e.ObjectNew).Status.Offer()
-			hasNewOffer := after != nil && !equality.Semantic.DeepEqual(before, after)
-			hasOtherLink := notify.LinkKey(e.ObjectOld, r.Clock.Now()) != notify.LinkKey(e.ObjectNew, r.Clock.Now())
-			if !hasNewOffer && !hasOtherLink && !notify.HasOtherAlarm(e.ObjectOld, e.ObjectNew) {
-				return
-			}
-			id := findings.Identity{Provider: imageupdate.ProviderOf(e.ObjectNew), Namespace: e.ObjectNew.Namespace}
-			for _, p := range cache.LoadCachedPolicies(ctx, r.Client, id.Namespace).For(id) {
-				for _, sink := range notify.SinksOf(&p) {
-					if policy.IsCluster(&p) == isCluster {
-						queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
-					}
+	enqueue := func(ctx context.Context, before, after *candorv1alpha1.ImageUpdate, queue sinkQueue) {
+		if !notify.MayCauseMessage(before, after, r.Clock.Now()) {
+			return
+		}
+
+		// A deleted namespace has no labels that could select a ClusterSignalPolicy, so a sink's own alarms count too.
+		policies := cache.LoadCachedPolicies(ctx, r.Client, before.Namespace)
+		governing := policies.For(findings.Identity{Provider: imageupdate.ProviderOf(before), Namespace: before.Namespace})
+		withAlarms := slices.DeleteFunc(policies.All(), func(p candorv1alpha1.SignalPolicy) bool {
+			return !slices.ContainsFunc(p.Status.Sinks, func(s candorv1alpha1.SinkStatus) bool { return len(s.Alarms) > 0 })
+		})
+
+		for _, p := range slices.Concat(governing, withAlarms) {
+			for _, sink := range notify.SinksOf(&p) {
+				if policy.IsCluster(&p) == isCluster {
+					queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
 				}
 			}
+		}
+	}
+
+	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, handler.TypedFuncs[*candorv1alpha1.ImageUpdate, SinkKey]{
+		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.ImageUpdate], queue sinkQueue) {
+			enqueue(ctx, e.ObjectOld, e.ObjectNew, queue)
+		},
+		DeleteFunc: func(ctx context.Context, e event.TypedDeleteEvent[*candorv1alpha1.ImageUpdate], queue sinkQueue) {
+			enqueue(ctx, e.Object, &candorv1alpha1.ImageUpdate{}, queue)
 		},
 	})
 }
