@@ -37,7 +37,7 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 	}
 	policy := p.policy.DeepCopy()
 	for format, sinkType := range formats {
-		policy.Spec.Sinks = append(policy.Spec.Sinks, candorv1alpha1.Sink{Name: string(format), Type: sinkType, URL: sinks.URL(format, p.policy.Name)})
+		policy.Spec.Sinks = append(policy.Spec.Sinks, candorv1alpha1.Sink{Name: "to-" + string(format), Type: sinkType, URL: sinks.URL(format, p.policy.Name)})
 	}
 	Expect(cluster.Client.Patch(ctx, policy, client.MergeFrom(p.policy))).To(Succeed())
 

@@ -104,10 +104,12 @@ func (r *replicaTest) send(sinkType candorv1alpha1.SinkType) error {
 	r.Expect(err).NotTo(HaveOccurred())
 	defer r.client.HTTP.CloseIdleConnections()
 	to := Destination{url: &url.URL{Scheme: "https", Host: r.host, Path: "/"}, header: http.Header{"Authorization": {"Bearer token"}}}
-	return r.client.Send(r.t.Context(), to, sinkformat.Message{
-		Kind: sinkformat.KindSummary, Summary: &sinkformat.Summary{}, Sink: candorv1alpha1.Sink{Type: sinkType},
-		Kind: sinkformat.KindAlerts, Alerts: []sinkformat.Alert{{Labels: map[string]string{"finding": "web"}}},
-	})
+
+	m := sinkformat.Message{Kind: sinkformat.KindSummary, Summary: &sinkformat.Summary{}, Sink: candorv1alpha1.Sink{Type: sinkType}}
+	if sinkType == candorv1alpha1.SinkAlertmanager {
+		m.Kind, m.Alerts = sinkformat.KindAlerts, []sinkformat.Alert{{Labels: map[string]string{"finding": "web"}}}
+	}
+	return r.client.Send(r.t.Context(), to, m)
 }
 
 func (r *replicaTest) sendAlerts() error { return r.send(candorv1alpha1.SinkAlertmanager) }
