@@ -51,7 +51,9 @@ func (r *recipient) addAlarms(p *Plan) {
 	}
 
 	updates := r.listUpdatesWithRollouts()
-	current := r.foldAlarms(rollout.ListAlarms(updates...))
+	// Right after an upgrade, the imageupdate controller has yet to find out whether a workload is down, and whether it is in staging.
+	alarms := slices.DeleteFunc(rollout.ListAlarms(updates...), func(a rollout.Alarm) bool { return a.Rollout.Staging == nil })
+	current := r.foldAlarms(alarms)
 
 	var raised, ended []sinkformat.Alarm
 	for _, a := range current {
@@ -62,12 +64,11 @@ func (r *recipient) addAlarms(p *Plan) {
 		}
 	}
 	for _, received := range r.status.Alarms {
-		if !slices.ContainsFunc(current, func(a currentAlarm) bool { return isSameSubject(a.record, received) }) {
+		if !slices.ContainsFunc(current, func(a currentAlarm) bool { return continues(a.record, received) }) {
 			ended = append(ended, r.describeEnd(received, rollout.FindEnd(received, updates...)))
 		}
 	}
 
-	// The ends come last, and their records count until they are delivered, so the status always has room for the new ones.
 	p.Messages = slices.Concat(r.alarmMessages(raised), r.alarmMessages(ended), p.Messages)
 }
 
@@ -142,6 +143,12 @@ func isSameSubject(a, b candorv1alpha1.Alarm) bool {
 	return rollout.IsSameWorkload(a, b)
 }
 
+// continues reports whether an alarm lasts in a current record. The workloads of a crowd that have gone down are in another crowd now.
+func continues(current, received candorv1alpha1.Alarm) bool {
+	hasWorsened := received.Name == "" && current.Name == "" && current.Down && current.Version == received.Version
+	return hasWorsened || isSameSubject(current, received)
+}
+
 // findAlarm returns the record with the same subject as another, or nil.
 func findAlarm(list []candorv1alpha1.Alarm, subject candorv1alpha1.Alarm) *candorv1alpha1.Alarm {
 	if i := slices.IndexFunc(list, func(a candorv1alpha1.Alarm) bool { return isSameSubject(a, subject) }); i >= 0 {
@@ -164,7 +171,12 @@ func isNews(record candorv1alpha1.Alarm, previous *candorv1alpha1.Alarm) bool {
 
 func (r *recipient) describeAlarm(a currentAlarm, previous *candorv1alpha1.Alarm) sinkformat.Alarm {
 	alarm := r.newAlarm(a.Alarm.Alarm, a.record, "")
+	if previous != nil { // a workload can return to an earlier state
+		alarm.Key = hash(alarm.Key, fmt.Sprint(previous.Down), formatTime(previous.StartTime.Time))
+	}
+
 	alarm.Previous, alarm.Others = previous, a.others
+	alarm.Serves = !a.Down && !a.Rollout.ScaledToZero && a.Kind != "CronJob"
 	alarm.Cause, alarm.ImageUpdate, alarm.Owner = a.Rollout.Cause, a.Update.Name, a.Update.Spec.Owner
 	alarm.PullRequest, alarm.URL = nextstep.FindCause(a.Alarm), r.Page.Finding(a.Namespace, a.Rollout.Container.Finding)
 	alarm.Sentences = nextstep.DescribeAlarm(a.Alarm)

@@ -38,6 +38,7 @@ func crashed(u *candorv1alpha1.ImageUpdate) {
 	u.Status.Rollouts = []candorv1alpha1.Rollout{{
 		Container: candorv1alpha1.AffectedContainer{Kind: "Deployment", Name: "search"}, Tag: proposal.Tag, Digest: proposal.Digest,
 		State: candorv1alpha1.RolloutFailed, Cause: candorv1alpha1.FailureCrash, StartTime: now, ContainerStartTime: now, FailureTime: now,
+		WorkedBefore: true, Staging: new(false),
 	}}
 }
 
@@ -106,7 +107,7 @@ func TestEachAlarmAndItsEndReachEachSinkAtOnceAndOnce(t *testing.T) {
 	}{
 		"a failure beside old Pods": {func(*rollout) {}, []string{"keeps crashing", "old Pods still serve", firstPull}},
 		"an outage":                 {wentDown, []string{"is down since 2026-03-01 12:00 UTC", firstPull}},
-		"an outage in staging":      {func(r *rollout) { wentDown(r); r.Staging = true }, []string{"is down", firstPull}},
+		"an outage in staging":      {func(r *rollout) { wentDown(r); r.Staging = new(true) }, []string{"is down", firstPull}},
 		"an outage without a fault": {func(r *rollout) {
 			wentDown(r)
 			r.State, r.Cause, r.FailureTime = candorv1alpha1.RolloutBlocked, candorv1alpha1.FailureImagePull, metav1.Time{}
@@ -115,6 +116,10 @@ func TestEachAlarmAndItsEndReachEachSinkAtOnceAndOnce(t *testing.T) {
 			wentDown(r)
 			r.State = candorv1alpha1.RolloutBlocked
 		}, []string{"is down", "previous version fails too", firstPull}},
+		"an outage during a slow start": {func(r *rollout) {
+			wentDown(r)
+			r.State, r.Cause = candorv1alpha1.RolloutStarting, ""
+		}, []string{"is down", "not become ready yet", firstPull}},
 		"a stuck Pod": {func(r *rollout) { r.StuckPod = "search-0" }, []string{"kubectl delete pod search-0"}},
 	}
 	ends := map[string]struct {
@@ -183,7 +188,7 @@ func TestOnlyAnOutageOutsideStagingIsCritical(t *testing.T) {
 			p := newPager(t, candorv1alpha1.SinkAlertmanager)
 			u := p.propose("search", 7)
 			crashed(u)
-			if u.Status.Rollouts[0].Staging = isStaging; isDown {
+			if u.Status.Rollouts[0].Staging = new(isStaging); isDown {
 				wentDown(&u.Status.Rollouts[0])
 			}
 
@@ -250,7 +255,7 @@ func (p *pager) crashIn(namespace string, change func(*candorv1alpha1.Rollout)) 
 }
 
 func TestOneBadVersionInManyNamespacesCostsAFewMessages(t *testing.T) {
-	inStaging := func(r *candorv1alpha1.Rollout) { r.Staging = true }
+	inStaging := func(r *candorv1alpha1.Rollout) { r.Staging = new(true) }
 
 	for seed := range uint64(4) {
 		p, random := newPager(t, candorv1alpha1.SinkSlack), rand.New(rand.NewPCG(seed, 0))
@@ -328,4 +333,53 @@ func TestARequestToMergeWaitsForItsLinkAndNamesItsNamespace(t *testing.T) {
 			s.Expect(s.textAfter(time.Minute)).To(match.Substrings("Merge "+firstPull, "1 container in team-a"))
 		})
 	}
+}
+
+func TestAWorkloadThatServesAgainGetsAnotherKeyAndNoMention(t *testing.T) {
+	p := newPager(t, candorv1alpha1.SinkSlack)
+	p.target.Sink.Mention = "<!here>"
+	u := p.propose("search", 7)
+	crashed(u)
+	first := p.send()[0]
+	p.Expect(bodies.Slack(first.Message).Text).To(ContainSubstring("<!here>"))
+
+	wentDown(&u.Status.Rollouts[0])
+	p.Expect(p.hear()).To(ContainSubstring("<!here>"))
+
+	u.Status.Rollouts[0].OutageTime = metav1.Time{}
+	third := p.send()[0]
+	p.Expect(third.Key).NotTo(Equal(first.Key))
+
+	p.crashIn("staging", func(r *candorv1alpha1.Rollout) { r.Staging = new(true) })
+	p.Expect(bodies.Slack(third.Message).Text + p.hear()).To(And(ContainSubstring("staging/search"), Not(ContainSubstring("<!here>"))))
+}
+
+func TestACrowdThatGoesDownGetsNoAllClear(t *testing.T) {
+	p := newPager(t, candorv1alpha1.SinkSlack)
+	p.propose("search", 7)
+	for i := range 20 {
+		p.crashIn(fmt.Sprint("team-", i), func(*candorv1alpha1.Rollout) {})
+	}
+	p.send()
+
+	for i := range 20 {
+		wentDown(&p.target.Updates[1+i].Status.Rollouts[0])
+	}
+	p.Expect(p.hear()).To(And(ContainSubstring("is DOWN"), Not(ContainSubstring("has ended"))))
+}
+
+func TestAnAlarmFromBeforeAnUpgradeWaitsForItsFacts(t *testing.T) {
+	p := newPager(t, candorv1alpha1.SinkAlertmanager)
+	p.propose("search", 7)
+	p.crashIn("production", func(r *candorv1alpha1.Rollout) { r.Staging = nil })
+	p.Expect(p.send()).To(BeEmpty())
+}
+
+func TestAProgramGetsTheEndOfAnAlarmAfterItsPolicyWasDeleted(t *testing.T) {
+	p := newPager(t, candorv1alpha1.SinkWebhook)
+	crashed(p.propose("search", 7))
+	p.send()
+
+	p.target.Updates = nil
+	p.Expect(p.target.PlanEnds(p.now)).To(HaveExactElements(HaveField("Alarms", HaveExactElements(HaveField("End", Not(BeEmpty()))))))
 }

@@ -41,10 +41,12 @@ func (t Target) AwaitsEnd(ended *candorv1alpha1.Finding) bool {
 	return isProgram && program.judgeEnd(r.track(ended)).event != nil
 }
 
-// PlanEnds returns only the messages about Deleted. It is for a program whose SignalPolicy was deleted too.
+// PlanEnds returns only the messages about Deleted, and the ends of the sink's alarms. It is for a program whose SignalPolicy was deleted too.
 func (t Target) PlanEnds(now time.Time) []Message {
 	var p Plan
-	programPlanner{t.recipientAt(now)}.addEnds(&p)
+	r := t.recipientAt(now)
+	programPlanner{r}.addEnds(&p)
+	r.addAlarms(&p)
 	return p.Messages
 }
 

@@ -151,8 +151,8 @@ type Sink struct {
 	// +optional
 	OtherOwners bool `json:"otherOwners,omitempty"`
 
-	// mention is added to the messages of a Slack sink that announce a new exploit or a failed rollout. Write up to five mentions in
-	// Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
+	// mention is added to the messages of a Slack sink that announce a new exploit, or a failed rollout outside staging. Write up to five
+	// mentions in Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200

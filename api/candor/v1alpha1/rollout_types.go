@@ -128,13 +128,18 @@ type Rollout struct {
 	// +optional
 	OutageTime metav1.Time `json:"outageTime,omitzero"`
 
-	// failedBefore is true if the workload was already failing when the rollout began.
+	// workedBefore is true unless Candor had seen the workload fail before the rollout began.
 	// +optional
-	FailedBefore bool `json:"failedBefore,omitempty"`
+	WorkedBefore bool `json:"workedBefore,omitempty"`
 
-	// staging is true if the fixes.after of a policy names the workload's namespace or cluster.
+	// scaledToZero is true if the workload was scaled to zero after it had failed or was down, and still has no Pods.
 	// +optional
-	Staging bool `json:"staging,omitempty"`
+	ScaledToZero bool `json:"scaledToZero,omitempty"`
+
+	// staging is true if the fixes.after of a policy names the workload's namespace or cluster. This field is unset until the rollout has
+	// failed, or its workload is down.
+	// +optional
+	Staging *bool `json:"staging,omitempty"`
 
 	// deletionTime is the time when Candor saw that the workload of a failed rollout was gone. The failure ends seven days later.
 	// +optional

@@ -55,7 +55,8 @@ func (c *alarmsCollector) Collect(ch chan<- prometheus.Metric) {
 
 func (c *alarmsCollector) listAlarms(ctx context.Context) ([]rollout.Alarm, error) {
 	policies, err := cache.LoadPolicies(ctx, c.cache, metav1.NamespaceAll)
-	hasFixes := slices.ContainsFunc(policies.All(), func(p candorv1alpha1.SignalPolicy) bool { return p.Spec.Fixes != nil })
+	hasFixes := slices.ContainsFunc(policies.Namespaced, func(p candorv1alpha1.SignalPolicy) bool { return p.Spec.Fixes != nil }) ||
+		slices.ContainsFunc(policies.Cluster, func(p candorv1alpha1.ClusterSignalPolicy) bool { return p.Spec.Fixes != nil })
 	if err != nil || !hasFixes { // the cache may have no ImageUpdates
 		return nil, err
 	}

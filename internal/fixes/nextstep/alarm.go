@@ -24,12 +24,13 @@ func DescribeAlarm(a rollout.Alarm) Sentences {
 
 // endPredicates has what follows the workload, before and after the version.
 var endPredicates = map[rollout.End][2]string{
-	rollout.EndRecovered: {" works with ", " now, so do not revert that version."},
-	rollout.EndServing:   {" has a working Pod again, but the rollout of ", " is not complete."},
-	rollout.EndReplaced:  {" no longer has ", "."},
-	rollout.EndReverted:  {" is about to leave ", ", which was reverted in Git."},
-	rollout.EndDeleted:   {" has failed with ", ", and was deleted."},
-	rollout.EndUnknown:   {" has failed with ", ", but Candor no longer follows that rollout. If the workload still exists, check its Pods."},
+	rollout.EndRecovered:    {" works with ", " now, so do not revert that version."},
+	rollout.EndServing:      {" has a working Pod again, but the rollout of ", " is not complete."},
+	rollout.EndReplaced:     {" no longer has ", "."},
+	rollout.EndReverted:     {" is about to leave ", ", which was reverted in Git."},
+	rollout.EndScaledToZero: {" is scaled to zero, and still has ", "."},
+	rollout.EndDeleted:      {" has failed with ", ", and was deleted."},
+	rollout.EndUnknown:      {" has failed with ", ", but Candor no longer follows that rollout. If the workload still exists, check its Pods."},
 }
 
 // DescribeEnd says why an earlier alarm has ended. An alarm without a name stands for the workloads that a sink has not received by name.
@@ -64,6 +65,9 @@ func describeWorkload(a rollout.Alarm) Sentences {
 	workload := nameWorkload(a.Alarm)
 	since := a.StartTime.UTC().Format(imageupdate.MinuteLayout)
 	cause := own(", because " + rollout.DescribeCause(r.Cause) + ".")
+	if r.State == candorv1alpha1.RolloutStarting {
+		cause = own(", whose Pods have not become ready yet.")
+	}
 
 	switch {
 	case a.Down && !r.EndTime.IsZero():
@@ -76,6 +80,8 @@ func describeWorkload(a rollout.Alarm) Sentences {
 	switch {
 	case a.Kind == "CronJob": // it has no Pods between its runs
 		return failure
+	case r.ScaledToZero:
+		return slices.Concat(failure, say(RoleAction, own("It is scaled to zero.")))
 	case a.StuckPod != "":
 		return slices.Concat(failure, say(RoleAction, own("Its other Pods still serve.")))
 	default:
@@ -100,9 +106,9 @@ func describeWayBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) S
 		return say(RoleAction, own("The previous version fails too, so look for the cause before you revert "), linkTo(url), own("."))
 	case rollout.FailsWithBothVersions(r):
 		return say(RoleAction, own("The previous version fails too, so look for the cause before you go back."))
-	case r.State == candorv1alpha1.RolloutBlocked && isMergeKnown:
+	case r.State != candorv1alpha1.RolloutFailed && isMergeKnown:
 		return say(RoleAction, own(helpRollout+" If the cause lasts, revert "), linkTo(url), own("."))
-	case r.State == candorv1alpha1.RolloutBlocked:
+	case r.State != candorv1alpha1.RolloutFailed:
 		return say(RoleAction, own(helpRollout+" If the cause lasts, go back to the previous version."))
 	case isMergeKnown:
 		return say(RoleAction, own("Revert "), linkTo(url), own(", or deploy a later release."))
@@ -119,7 +125,7 @@ func (s Step) DescribeObjection() string {
 	isBad := imageupdate.HasBadRollout(s.Candidate)
 
 	switch {
-	case s.Failure != nil && s.Failure.State == candorv1alpha1.RolloutBlocked:
+	case s.Failure != nil && s.Failure.State != candorv1alpha1.RolloutFailed:
 		return "is blocked"
 	case s.Failure != nil:
 		return "has failed"

@@ -47,7 +47,7 @@ func stepOfProblem(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Ste
 	switch {
 	case r.StuckPod != "":
 		diagnosis = nil
-	case r.State == candorv1alpha1.RolloutBlocked:
+	case r.State != candorv1alpha1.RolloutFailed:
 		step.Reason = string(candorv1alpha1.UpdateRolloutBlocked)
 		step.Obstacle.Cause = candorv1alpha1.ObstacleNotReady
 	case r.Cause == candorv1alpha1.FailureDeployer && obstacle.IsDeployerFailing(u):

@@ -16,7 +16,7 @@ func SummarizeState(u *candorv1alpha1.ImageUpdate, reason string) candorv1alpha1
 
 	// The cluster comes first, because a workload that needs a user matters more than any proposal.
 	switch problem := findProblem(u); {
-	case problem != nil && problem.State == candorv1alpha1.RolloutBlocked:
+	case problem != nil && problem.State != candorv1alpha1.RolloutFailed:
 		return candorv1alpha1.UpdateRolloutBlocked
 	case problem != nil:
 		return candorv1alpha1.UpdateRolloutFailed

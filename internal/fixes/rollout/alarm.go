@@ -22,16 +22,26 @@ type Alarm struct {
 }
 
 // IsAlarm reports whether a rollout has failed, or has brought its workload down.
-func IsAlarm(r *candorv1alpha1.Rollout) bool {
-	return r.State == candorv1alpha1.RolloutFailed || r.StuckPod != "" || IsDown(r)
+func IsAlarm(r *candorv1alpha1.Rollout) bool { return hasFailed(r) || r.StuckPod != "" || IsDown(r) }
+
+// hasFailed is false while a version that has failed earlier is tried again, for example with another configuration.
+func hasFailed(r *candorv1alpha1.Rollout) bool {
+	isEarlier := !r.FailureTime.IsZero() && r.FailureTime.Before(&r.StartTime)
+	return r.State == candorv1alpha1.RolloutFailed && !isEarlier
 }
 
-// IsDown reports whether no Pod works since a rollout has failed or is blocked. A workload that fails as it did before is no news.
+// IsDown reports whether a rollout has left its workload without a Pod that works.
 func IsDown(r *candorv1alpha1.Rollout) bool {
-	isUnchanged := r.FailedBefore && isFault(r.Cause)
-	hasProblem := r.State == candorv1alpha1.RolloutFailed || (r.State == candorv1alpha1.RolloutBlocked && !isUnchanged)
-	beganWithVersion := r.EndTime.IsZero() || r.OutageTime.Before(&r.EndTime)
-	return hasProblem && !r.OutageTime.IsZero() && beganWithVersion
+	switch beganWithVersion := r.EndTime.IsZero() || r.OutageTime.Before(&r.EndTime); {
+	case r.OutageTime.IsZero(), !beganWithVersion:
+		return false
+	case r.State == candorv1alpha1.RolloutRunning: // the version works, so the outage has another cause
+		return false
+	case r.State == candorv1alpha1.RolloutStarting, FailsWithBothVersions(r): // a workload that fails as it did before is no news
+		return r.WorkedBefore
+	default:
+		return true
+	}
 }
 
 // FailsWithBothVersions reports whether a rollout is blocked because the Pods fail with the previous version too.
@@ -43,9 +53,11 @@ func FailsWithBothVersions(r *candorv1alpha1.Rollout) bool {
 func NewAlarm(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Alarm {
 	return Alarm{Update: u, Rollout: r, Alarm: candorv1alpha1.Alarm{
 		Namespace: u.Namespace, Kind: r.Container.Kind, Name: r.Container.Name, Version: nameVersion(u, r),
-		Down: IsDown(r), Staging: r.Staging, StuckPod: r.StuckPod, StartTime: cmp.Or(r.OutageTime, r.FailureTime, r.StartTime),
+		Down: IsDown(r), Staging: isStaging(r), StuckPod: r.StuckPod, StartTime: cmp.Or(r.OutageTime, r.FailureTime, r.StartTime),
 	}}
 }
+
+func isStaging(r *candorv1alpha1.Rollout) bool { return r.Staging != nil && *r.Staging }
 
 // nameVersion returns a text such as "nginx 1.27.5" or "chart store 1.0.1".
 func nameVersion(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) string {
@@ -53,6 +65,15 @@ func nameVersion(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) strin
 		return "chart " + chart + " " + r.ChartVersion
 	}
 	return path.Base(u.Spec.Image.Repository) + " " + cmp.Or(r.Tag, r.Digest)
+}
+
+// MarkAlarms records for each of u's alarms whether it is in staging.
+func MarkAlarms(u *candorv1alpha1.ImageUpdate, isStaging bool) {
+	for i := range u.Status.Rollouts {
+		if r := &u.Status.Rollouts[i]; IsAlarm(r) {
+			r.Staging = new(isStaging)
+		}
+	}
 }
 
 // ListAlarms returns one Alarm for each workload, the most urgent first. Several containers and versions of a workload can have failed.
@@ -86,7 +107,7 @@ func CompareAlarms(a, b Alarm) int {
 // compareAlarms prefers production, then an outage, and then the version that the workload has now.
 func compareAlarms(a, b *candorv1alpha1.Rollout) int {
 	return cmp.Or(
-		trueFirst(!a.Staging, !b.Staging), trueFirst(IsDown(a), IsDown(b)), trueFirst(a.EndTime.IsZero(), b.EndTime.IsZero()),
+		trueFirst(!isStaging(a), !isStaging(b)), trueFirst(IsDown(a), IsDown(b)), trueFirst(a.EndTime.IsZero(), b.EndTime.IsZero()),
 		b.StartTime.Compare(a.StartTime.Time))
 }
 
@@ -125,6 +146,8 @@ const (
 	EndReplaced End = "Replaced"
 	// EndReverted means that Git has lost the version, and that the workload is not down.
 	EndReverted End = "Reverted"
+	// EndScaledToZero means that the workload needs no Pods.
+	EndScaledToZero End = "ScaledToZero"
 	// EndDeleted means that the workload is gone.
 	EndDeleted End = "Deleted"
 	// EndUnknown means that Candor has stopped following the rollout, as after the deletion of the namespace.
@@ -133,15 +156,18 @@ const (
 
 // FindEnd returns why ListAlarms no longer has the workload of an earlier alarm.
 func FindEnd(alarm candorv1alpha1.Alarm, updates ...*candorv1alpha1.ImageUpdate) End {
+	end := EndUnknown
 	for _, u := range updates {
 		for i := range u.Status.Rollouts {
 			r := &u.Status.Rollouts[i]
-			if other := NewAlarm(u, r); IsSameWorkload(alarm, other.Alarm) && alarm.Version == other.Version && r.Cause != "" {
-				return endOf(u, r)
+			other := NewAlarm(u, r)
+			hadAlarm := r.Staging != nil // a chart's other containers have the same version
+			if hadAlarm && IsSameWorkload(alarm, other.Alarm) && alarm.Version == other.Version {
+				end = endOf(u, r)
 			}
 		}
 	}
-	return EndUnknown
+	return end
 }
 
 func endOf(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) End {
@@ -152,9 +178,11 @@ func endOf(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) End {
 		return EndReplaced
 	case IsReverted(u, r):
 		return EndReverted
-	case HasRecovered(r):
+	case r.ScaledToZero:
+		return EndScaledToZero
+	case r.State == candorv1alpha1.RolloutRunning, HasRecovered(r):
 		return EndRecovered
-	case r.OutageTime.IsZero():
+	case r.State != candorv1alpha1.RolloutFailed && r.OutageTime.IsZero():
 		return EndServing
 	default:
 		return EndUnknown

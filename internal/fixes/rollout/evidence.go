@@ -26,6 +26,8 @@ type evidence struct {
 	isInTemplate, isReplaced bool
 	// wasFailing is true if the workload does not work without the update. hadFailed is true if an earlier Observation has shown that.
 	wasFailing, hadFailed bool
+	// hadAlarm is true if the rollout had an alarm before this Observation.
+	hadAlarm bool
 	// isUndone is true if the release is merged, and its HelmRelease has failed. isChart is true if Helm itself can have refused it.
 	isUndone, isChart bool
 }
@@ -35,12 +37,22 @@ func (e evidence) isPresent() bool { return len(e.own) > 0 || e.isInTemplate }
 
 // hasLeft is false for a workload without any Pods or a known template, which may be replacing its only Pod.
 func (e evidence) hasLeft() bool {
-	return !e.isPresent() && (len(e.others) > 0 || e.isReplaced || e.IsGone)
+	return !e.isPresent() && (len(e.others) > 0 || e.isReplaced || e.IsGone || e.lacksContainer())
 }
 
-// isIdle reports whether the workload is scaled to zero.
+// lacksContainer reports whether the container was removed or renamed.
+func (e evidence) lacksContainer() bool {
+	return e.hasOtherPods && len(e.pods) == 0 && !slices.Contains(e.workload.containers, e.Container.Container)
+}
+
+// isScaledToZero reports whether the workload has the release, but neither has nor needs Pods.
+func (e evidence) isScaledToZero() bool {
+	return e.isInTemplate && len(e.pods) == 0 && !e.workload.wantsPods && e.Container.Kind != cronJobKind
+}
+
+// isIdle reports whether the workload is scaled to zero, and not because its controller has rejected the release.
 func (e evidence) isIdle() bool {
-	return e.isInTemplate && len(e.pods) == 0 && !e.workload.wantsPods && !e.workload.isRejected && e.Container.Kind != cronJobKind
+	return e.isScaledToZero() && !e.workload.isRejected
 }
 
 // hasRun reports whether all Pods work with the release, or one of its runs has succeeded.
@@ -105,8 +117,9 @@ func (e evidence) findObstacle(r *candorv1alpha1.Rollout) candorv1alpha1.Failure
 
 // isOutage reports whether a workload that should have Pods has none that works or may be about to.
 func (e evidence) isOutage(r *candorv1alpha1.Rollout) bool {
-	if r.State == candorv1alpha1.RolloutFailed { // no Pod with the version is about to work
-		return e.Container.Kind != cronJobKind && !e.isIdle() && len(e.others.without(isDown)) == 0
+	if hasFailed(r) { // a Pod with the version is down as soon as it has trouble again
+		mayRecover := e.own.has(func(p pod) bool { return p.trouble == "" })
+		return e.Container.Kind != cronJobKind && !mayRecover && len(e.others.without(isDown)) == 0
 	}
 
 	all := slices.Concat(e.own, e.others)

@@ -34,6 +34,8 @@ type Observation struct {
 	attempts map[string]pod
 	// isReplacing is true if a Pod is being deleted.
 	isReplacing bool
+	// hasOtherPods is true if a Pod lacks the container.
+	hasOtherPods bool
 	// finalExit is the latest result of findFinalExit.
 	finalExit time.Time
 	// rest has the Pods of a chart's other workloads that have trouble.
@@ -53,6 +55,10 @@ func (o *Observation) AddPod(source *corev1.Pod) {
 	if source.DeletionTimestamp != nil { // it is no longer ready, whatever its image
 		o.isReplacing = true
 		return
+	}
+
+	if _, hasContainer := findImage(&source.Spec, o.Container.Container); !hasContainer {
+		o.hasOtherPods = true
 	}
 
 	o.finalExit = later(o.finalExit, findFinalExit(source, o.Container.Container))

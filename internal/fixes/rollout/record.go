@@ -40,6 +40,7 @@ func Record(u *candorv1alpha1.ImageUpdate, o *Observation) {
 		e.isUndone = isMerged && merged.isSame(r) && hasHelmFailed(u) && slices.Contains(u.Spec.Containers, o.Container) && !o.IsGone
 
 		if rollout := findOrStart(u, r, e); rollout != nil {
+			e.hadAlarm = IsAlarm(rollout) && isCurrent(u, rollout)
 			advance(rollout, e)
 		}
 	}
@@ -60,7 +61,7 @@ func recordBaseline(u *candorv1alpha1.ImageUpdate, o *Observation, earlier pods)
 	isListed := slices.Contains(failing, name)
 
 	hasNewVersion := len(earlier) < len(o.pods)
-	hasFailed := func(p pod) bool {
+	isBroken := func(p pod) bool {
 		isCertain := p.isDown || p.isRun || hasNewVersion // otherwise, a later reading can still decide
 		return p.hasFault() && isCertain
 	}
@@ -70,7 +71,7 @@ func recordBaseline(u *candorv1alpha1.ImageUpdate, o *Observation, earlier pods)
 		u.Status.FailingWorkloads = slices.DeleteFunc(slices.Clone(failing), func(other string) bool { return other == name })
 	case isListed, isDeployedTo(u, o.Container, "") && !earlier.areFailing(), len(failing) == candorv1alpha1.MaxRollouts:
 		// The stored result stands.
-	case earlier.without(isFailedAttempt).withoutHistory().has(hasFailed) && !earlier.withoutHistory().has(isSuccess):
+	case earlier.without(isFailedAttempt).withoutHistory().has(isBroken) && !earlier.withoutHistory().has(isSuccess):
 		u.Status.FailingWorkloads = append(slices.Clip(failing), name)
 	}
 }
@@ -90,7 +91,7 @@ func findOrStart(u *candorv1alpha1.ImageUpdate, r release, e evidence) *candorv1
 
 	rollout := candorv1alpha1.Rollout{
 		Container: e.Container, Tag: r.tag, Digest: r.digest, ChartVersion: r.chartVersion,
-		State: candorv1alpha1.RolloutStarting, StartTime: stamp(e.Time), FailedBefore: e.hadFailed,
+		State: candorv1alpha1.RolloutStarting, StartTime: stamp(e.Time), WorkedBefore: !e.hadFailed,
 	}
 	switch {
 	case e.isPresent():
@@ -141,9 +142,9 @@ func find(u *candorv1alpha1.ImageUpdate, container candorv1alpha1.AffectedContai
 // advance applies the evidence to a rollout.
 func advance(r *candorv1alpha1.Rollout, e evidence) {
 	if e.isPresent() && !r.EndTime.IsZero() {
-		restart(r, e.Time)
-		r.FailedBefore = e.hadFailed
+		restart(r, e)
 	}
+	r.ScaledToZero = e.isScaledToZero() && (e.hadAlarm || r.ScaledToZero)
 	if e.own.has(func(p pod) bool { return p.hasStarted || p.hasFault() && !p.isRun }) {
 		setOnce(&r.ContainerStartTime, e.Time)
 	}
@@ -171,7 +172,7 @@ func advance(r *candorv1alpha1.Rollout, e evidence) {
 // dateOutage sets or clears the rollout's outageTime. Pods that are starting leave it as it is.
 func dateOutage(r *candorv1alpha1.Rollout, e evidence) {
 	switch {
-	case e.IsGone, e.own.has(works), e.others.has(works):
+	case e.IsGone, e.isScaledToZero(), e.lacksContainer(), e.own.has(works), e.others.has(works):
 		r.OutageTime = metav1.Time{}
 	case e.isPresent() && e.isOutage(r):
 		setOnce(&r.OutageTime, e.Time)
@@ -183,12 +184,17 @@ func dateOutage(r *candorv1alpha1.Rollout, e evidence) {
 }
 
 // restart is for a version that is deployed a second time. A failure stands until a Pod works.
-func restart(r *candorv1alpha1.Rollout, now time.Time) {
+func restart(r *candorv1alpha1.Rollout, e evidence) {
 	r.EndTime = metav1.Time{}
+	if r.State == candorv1alpha1.RolloutFailed && e.hadAlarm { // the deployer is retrying
+		return
+	}
+
+	r.StartTime = stamp(e.Time)
+	r.WorkedBefore = !e.hadFailed
 	if r.State != candorv1alpha1.RolloutFailed {
 		r.State = candorv1alpha1.RolloutStarting
 		r.Cause = ""
-		r.StartTime = stamp(now)
 		r.ContainerStartTime = metav1.Time{}
 		r.Trial = candorv1alpha1.Trial{}
 		r.ReadyTime = metav1.Time{}
@@ -228,9 +234,9 @@ func decide(r *candorv1alpha1.Rollout, e evidence) {
 	}
 }
 
-// fail keeps the time and the cause of a failure that is already recorded.
+// fail keeps the time and the cause of a failure that is already recorded for this attempt.
 func fail(r *candorv1alpha1.Rollout, cause candorv1alpha1.FailureCause, now time.Time) {
-	if r.State == candorv1alpha1.RolloutFailed {
+	if hasFailed(r) {
 		return
 	}
 	r.State = candorv1alpha1.RolloutFailed

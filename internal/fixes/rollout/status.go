@@ -86,7 +86,7 @@ func FindAlarm(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Rollout {
 // HasRecovered reports whether a Pod works with a version that has failed, or whose rollout was blocked.
 func HasRecovered(r *candorv1alpha1.Rollout) bool {
 	hasWorkingPod := !r.ContainerStartTime.IsZero() && r.OutageTime.IsZero() && (r.State != candorv1alpha1.RolloutBlocked || !r.FailureTime.IsZero())
-	return r.Cause != "" && r.EndTime.IsZero() && hasWorkingPod && !IsAlarm(r)
+	return r.Cause != "" && r.EndTime.IsZero() && hasWorkingPod && r.State != candorv1alpha1.RolloutFailed && !IsAlarm(r)
 }
 
 // IsReverted reports whether Git has lost the version since the rollout failed.

@@ -28,7 +28,9 @@ type Alarm struct {
 	Sentences nextstep.Sentences
 
 	// The remaining fields are empty at the end. Others is the number of further workloads with the version that no message names.
-	Others                               int
+	Others int
+	// Serves is true if other Pods keep the workload up.
+	Serves                               bool
 	Cause                                candorv1alpha1.FailureCause
 	ImageUpdate, Owner, PullRequest, URL string
 }
@@ -150,6 +152,8 @@ func (a Alarm) headline() string {
 	}
 
 	switch {
+	case a.Name == "" && a.Down:
+		return "The outage has ended for the remaining workloads"
 	case a.Name == "":
 		return "The alarm has ended for the remaining workloads"
 	case a.End == rollout.EndRecovered:
@@ -158,9 +162,9 @@ func (a Alarm) headline() string {
 		return workload + " no longer has an alarm for " + a.Version
 	case a.Down:
 		return workload + " is DOWN with " + a.Version
-	case a.Kind == "CronJob":
-		return workload + " has failed with " + a.Version
-	default:
+	case a.Serves:
 		return workload + " still serves, but has failed with " + a.Version
+	default:
+		return workload + " has failed with " + a.Version
 	}
 }

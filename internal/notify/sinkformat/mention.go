@@ -15,12 +15,18 @@ func (m Message) mention() string {
 		return ""
 	}
 
-	hasFailure := slices.ContainsFunc(m.Alarms, func(a Alarm) bool { return a.End == "" })
+	hasFailure := slices.ContainsFunc(m.Alarms, Alarm.isWorthMentioning)
 	hasExploitedEvent := slices.ContainsFunc(m.Events, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited && !e.IsInNews })
 	if hasFailure || hasExploitedEvent || slices.ContainsFunc(m.News, NewsLine.isAboutNewExploit) {
 		return m.Sink.Mention
 	}
 	return ""
+}
+
+// isWorthMentioning is false in staging, and for an outage that has eased or ended.
+func (a Alarm) isWorthMentioning() bool {
+	hasEased := a.Previous != nil && a.Previous.Down && !a.Down
+	return a.End == "" && !a.Staging && !hasEased
 }
 
 // isAboutNewExploit reports whether the line has an exploit that the sink does not know to be present in any workload.

@@ -56,10 +56,10 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 			await(5*time.Second, func() []string { return received(format) }).Should(ContainElement(match.Substrings(texts...)), string(format))
 		}
 	}
-	countDown := func(isStaging string) float64 {
-		return suite.Sum(running.Registry, "candor_failed_rollouts", "down", "true", "staging", isStaging)
+	countDown := func() float64 {
+		return suite.Sum(running.Registry, "candor_failed_rollouts", "down", "true", "staging", "false")
 	}
-	earlier := countDown("false") // the ImageUpdates of earlier specs still exist
+	earlier := countDown() // the ImageUpdates of earlier specs still exist
 
 	By("taking the fix through staging, and linking production's pull request")
 	for _, t := range []team{staging, production} {
@@ -72,7 +72,6 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 	staging.rollOutImage(ctx, fix)
 	staging.runPod(ctx, 0, fix, podReady)
 	p.awaitUpdate(ctx, production, vulnerable).Should(HaveField("State", candorv1alpha1.UpdatePullRequestOpen))
-	Expect(staging.readUpdate(ctx, vulnerable).Rollouts).To(ConsistOf(HaveField("Staging", true)))
 	link := production.readUpdate(ctx, vulnerable).PullRequest.URL
 	await(time.Minute, func() []string { return received(sinkserver.Slack) }).Should(ContainElement(match.Substrings(link, production.name)))
 
@@ -82,7 +81,7 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 	production.runPod(ctx, 0, fix, podCrashing)
 	awaitEverywhere(production.name+"/mail", "is down since", "mail 1.0.1", link)
 	Expect(received(sinkserver.Alertmanager)).To(ContainElement(match.Substrings(`"down":"true"`, `"severity":"critical"`, `"staging":"false"`)))
-	Expect(countDown("false")).To(Equal(earlier + 1))
+	Expect(countDown()).To(Equal(earlier + 1))
 	Eventually(cluster.EventNotes).WithArguments(ctx, production.name, candorv1alpha1.ReasonRolloutFailed).
 		Should(ConsistOf(HavePrefix("StatefulSet " + production.name + "/mail is down")))
 
@@ -96,12 +95,21 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 		Expect(slices.DeleteFunc(received(format), isOther)).To(HaveLen(1))
 	}
 
-	for f := range formats { for _, b := range received(f) { println("BODY", string(f), b) } } //TMP
+	for f := range formats {
+		for _, b := range received(f) {
+			println("BODY", string(f), b)
+		}
+	} //TMP
 	By("going back")
 	production.rollOutImage(ctx, vulnerable)
 	production.runPod(ctx, 0, vulnerable, podReady)
 	git.Commit("main", map[string]string{production.name + "/app.yaml": statefulSetWith(vulnerable)})
-	await(time.Minute, func() float64 { return countDown("false") }).Should(Equal(earlier))
+	await(time.Minute, func() float64 { return countDown() }).Should(Equal(earlier))
 	await(time.Minute, func() []string { return received(sinkserver.Webhook) }).Should(ContainElement(ContainSubstring(`"end":"Replaced"`)))
 	awaitEverywhere(production.name+"/mail", "no longer has")
+
+	By("telling staging apart")
+	staging.runPod(ctx, 0, fix, podCrashing)
+	await(time.Minute, func() []string { return received(sinkserver.Alertmanager) }).
+		Should(ContainElement(match.Substrings(staging.name+"/mail", `"down":"true"`, `"severity":"warning"`, `"staging":"true"`)))
 })

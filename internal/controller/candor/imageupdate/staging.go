@@ -98,9 +98,9 @@ func (r stagingReader) planRenewal(ctx context.Context, u *candorv1alpha1.ImageU
 	return staging.RenewalFor(u, r.listFollowers(ctx, u), after)
 }
 
-// markRollouts records whether u's rollouts are in staging. after can be nil.
-func (r stagingReader) markRollouts(ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) error {
-	if len(u.Status.Rollouts) == 0 {
+// markAlarms records whether u's alarms are in staging. after can be nil.
+func (r stagingReader) markAlarms(ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging) error {
+	if rollout.FindAlarm(u) == nil {
 		return nil
 	}
 	policies, err := cache.LoadPolicies(ctx, r.Client, u.Namespace)
@@ -116,9 +116,7 @@ func (r stagingReader) markRollouts(ctx context.Context, u *candorv1alpha1.Image
 	isStaging := staging.Includes(after, r.cluster, namespaceLabels) || slices.ContainsFunc(policies.Cluster, func(p candorv1alpha1.ClusterSignalPolicy) bool {
 		return p.Spec.Fixes != nil && staging.Includes(p.Spec.Fixes.After, r.cluster, namespaceLabels)
 	})
-	for i := range u.Status.Rollouts {
-		u.Status.Rollouts[i].Staging = isStaging
-	}
+	rollout.MarkAlarms(u, isStaging)
 	return nil
 }
 

@@ -158,7 +158,9 @@ func (r *Reconciler) endSink(ctx context.Context, key SinkKey) (time.Duration, e
 	var err error
 	if messages := target.PlanEnds(r.Clock.Now()); len(messages) > 0 {
 		m.delivery = &delivery{remaining: messages, firing: firingAlerts{}}
-		err = r.deliver(ctx, target, *last.destination, m, &candorv1alpha1.SinkStatus{})
+		status := notify.StatusOf(target.Policy, key.Sink)
+		err = r.deliver(ctx, target, *last.destination, m, &status)
+		m.rememberSettings(target, status, last.destination)
 		m.delivery, m.status = nil, nil
 	}
 
