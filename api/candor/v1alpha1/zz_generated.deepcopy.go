@@ -2617,6 +2617,11 @@ func (in *Rollout) DeepCopyInto(out *Rollout) {
 	in.ReadyTime.DeepCopyInto(&out.ReadyTime)
 	in.Trial.DeepCopyInto(&out.Trial)
 	in.OutageTime.DeepCopyInto(&out.OutageTime)
+	if in.Staging != nil {
+		in, out := &in.Staging, &out.Staging
+		*out = new(bool)
+		**out = **in
+	}
 	in.DeletionTime.DeepCopyInto(&out.DeletionTime)
 	in.EndTime.DeepCopyInto(&out.EndTime)
 }

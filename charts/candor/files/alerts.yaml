@@ -192,9 +192,9 @@ spec:
         description: Access to a Git repository has failed for 30 minutes. Candor opens no pull requests there, even for exploited vulnerabilities.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorGitAccessFailing.md
 
-    # Candor has already waited for lasting evidence, so the alert does not wait again.
+    # Candor has already waited for lasting evidence, so the alert does not wait again. It outlasts a restart of the manager.
     - alert: CandorRolloutFailed
-      expr: max by (namespace, down, staging) (candor_failed_rollouts{job="candor"}) > 0
+      expr: max by (namespace, down, staging) (max_over_time(candor_failed_rollouts{job="candor"}[5m])) > 0
       labels:
         severity: '{{ if and (eq $labels.down "true") (eq $labels.staging "false") }}critical{{ else }}warning{{ end }}'
       annotations:

@@ -3677,10 +3677,6 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
-                    failedBefore:
-                      description: failedBefore is true if the workload was already
-                        failing when the rollout began.
-                      type: boolean
                     failureTime:
                       description: failureTime is the time when Candor saw the rollout
                         fail. It stays if the workload recovers.
@@ -3700,9 +3696,15 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    scaledToZero:
+                      description: scaledToZero is true if the workload was scaled
+                        to zero after it had failed or was down, and still has no
+                        Pods.
+                      type: boolean
                     staging:
-                      description: staging is true if the fixes.after of a policy
-                        names the workload's namespace or cluster.
+                      description: |-
+                        staging is true if the fixes.after of a policy names the workload's namespace or cluster. This field is unset until the rollout has
+                        failed, or its workload is down.
                       type: boolean
                     startTime:
                       description: startTime is the time when Candor first saw the
@@ -3751,6 +3753,10 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                       type: object
+                    workedBefore:
+                      description: workedBefore is true unless Candor had seen the
+                        workload fail before the rollout began.
+                      type: boolean
                   required:
                   - container
                   - digest

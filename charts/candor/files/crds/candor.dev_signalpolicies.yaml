@@ -648,8 +648,8 @@ spec:
                       type: string
                     mention:
                       description: |-
-                        mention is added to the messages of a Slack sink that announce a new exploit or a failed rollout. Write up to five mentions in
-                        Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
+                        mention is added to the messages of a Slack sink that announce a new exploit, or a failed rollout outside staging. Write up to five
+                        mentions in Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
                       maxLength: 200
                       minLength: 1
                       type: string
