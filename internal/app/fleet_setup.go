@@ -22,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/source/open"
 	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
@@ -32,7 +33,7 @@ type fleet struct {
 	clientMetrics *client.Metrics
 	metrics       *fleetcontroller.Metrics
 	clock         clock.WithTicker
-	selectors     *fleetcontroller.Selectors
+	selectors     *planner.Selectors
 	// externalAttributes contains the attributes from ExternalAttributeSyncs.
 	externalAttributes *extsync.Store
 	// collectorCache is shared by all controllers, so that the collectors are listed only once.
@@ -64,7 +65,7 @@ func newFleet(options FleetOptions, deps Dependencies, reader ctrlclient.Reader,
 	if err != nil {
 		return nil, err
 	}
-	f := &fleet{clientMetrics: client.NewMetrics(), metrics: fleetcontroller.NewMetrics(), clock: deps.Clock, selectors: &fleetcontroller.Selectors{}, externalAttributes: &extsync.Store{MaxBytes: externalAttributesMemoryLimit()}}
+	f := &fleet{clientMetrics: client.NewMetrics(), metrics: fleetcontroller.NewMetrics(), clock: deps.Clock, selectors: &planner.Selectors{}, externalAttributes: &extsync.Store{MaxBytes: externalAttributesMemoryLimit()}}
 	if options.EnforceTenantPolicies {
 		f.tenancy = &fleetcontroller.Tenancy{Client: reader}
 	}

@@ -27,7 +27,9 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -152,7 +154,7 @@ func newStackSimulation(t *testing.T, seed, order uint64) *stackSimulation {
 		})
 	}
 
-	cache, selectors, store := &collectors.Cache{Clock: clock.RealClock{}, List: s.listCollectors}, &Selectors{}, &extsync.Store{}
+	cache, selectors, store := &collectors.Cache{Clock: clock.RealClock{}, List: s.listCollectors}, &planner.Selectors{}, &extsync.Store{}
 	s.collectorSyncer = NewCollectorSyncer(CollectorConfig{
 		Client: &s.namespace, API: &s.fleet, Clock: clock.RealClock{}, Recorder: &events.FakeRecorder{}, Metrics: NewMetrics(),
 		Cache: cache, Selectors: selectors, ExternalAttributes: store, Limits: attributes.DefaultLimits(),
@@ -427,7 +429,7 @@ func TestADryRunPredictsTheRealRun(t *testing.T) {
 			case lost+gained == 0:
 			case strings.HasPrefix(name, "own"):
 				affected = append(affected, fleetmanagementv1alpha1.AffectedPipeline{Name: name, Lost: lost, Gained: gained})
-				reachesNone := fmt.Sprintf("Pipeline %s would lose %s and reach none.", name, formatCount(int(lost), "collector"))
+				reachesNone := fmt.Sprintf("Pipeline %s would lose %s and reach none.", name, wording.Count(int(lost), "collector"))
 				s.Expect(strings.Contains(message, reachesNone)).To(Equal(losesAll), message)
 			case losesAll:
 				losing, losingAll = losing+1, losingAll+1
@@ -444,7 +446,7 @@ func TestADryRunPredictsTheRealRun(t *testing.T) {
 		for _, key := range stackKeys {
 			overwritten := slices.DeleteFunc(slices.Clone(stackIDs), func(id string) bool {
 				owners := s.namespace.objects[id].(*fleetmanagementv1alpha1.Collector).Status.AttributeOwners
-				return attributes.Owned(newSyncLayer(predicted), owners)[key] == "" || before[id][key] == "" || before[id][key] == after[id][key]
+				return attributes.Owned(planner.SyncLayer(predicted), owners)[key] == "" || before[id][key] == "" || before[id][key] == after[id][key]
 			})
 			if len(overwritten) == 0 {
 				s.Expect(message).NotTo(MatchRegexp(`"%s" on \d+ collectors? \(for example`, key))
@@ -452,7 +454,7 @@ func TestADryRunPredictsTheRealRun(t *testing.T) {
 			}
 			id := overwritten[0]
 			s.Expect(message).To(ContainSubstring("%q on %s (for example %q with %q on %q)",
-				key, formatCount(len(overwritten), "collector"), before[id][key], after[id][key], id))
+				key, wording.Count(len(overwritten), "collector"), before[id][key], after[id][key], id))
 		}
 	})
 	NewWithT(t).Expect(affectedSeeds).To(BeNumerically(">=", seeds/3), "seeds in which a Pipeline is affected")

@@ -17,6 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
@@ -58,7 +59,7 @@ func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 				c.Spec.ID, c.Spec.ConflictPolicy, c.Status.AttributeOwners = "edge-0000", policy, test.attributeOwner
 				s := &CollectorSyncer{CollectorConfig: CollectorConfig{
 					Client:    fake.NewClientBuilder().WithScheme(scheme).WithObjects(o, c).Build(),
-					Selectors: &Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
+					Selectors: &planner.Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
 				}}
 				live := fleetclient.Collector{ID: c.Spec.ID, RemoteAttributes: test.live}
 				plan, _, _, err := s.planAttributes(t.Context(), c, live, tenant.Rules{})

@@ -34,6 +34,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/internal/fleet/planner"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -66,7 +68,7 @@ type CollectorConfig struct {
 	API    CollectorAPI
 	// Cache holds all collectors in Fleet Management. NewCollectorSyncer sets the Cache.Changed callback.
 	Cache     *collectors.Cache
-	Selectors *Selectors
+	Selectors *planner.Selectors
 	// ExternalAttributes holds the attributes from ExternalAttributeSyncs.
 	ExternalAttributes *extsync.Store
 	// Tenancy enforces TenantPolicies. If it is nil, TenantPolicies are ignored.
@@ -179,32 +181,32 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	result.Silent = isNew || len(changed) > 0
 	result.AfterStatusUpdate = func() {
 		if changedBySpec > 0 && !conflict {
-			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changedBySpec, "remote attribute")))
+			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", wording.Count(changedBySpec, "remote attribute")))
 		}
 		if newlyInvalid {
-			lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonAttributesRefused, joinItems(invalid))
+			lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonAttributesRefused, wording.Join(invalid))
 		}
 	}
 	if len(rejected) > 0 || settingsRejected {
 		result.PollAfter = collectors.RejectionPeriod
 	}
-	result.Message = formatCount(len(plan.Owners), "remote attribute") + " in sync."
+	result.Message = wording.Count(len(plan.Owners), "remote attribute") + " in sync."
 	failed := func(reason, message string) {
 		result.Reason, result.Status, result.Message, result.Silent = reason, metav1.ConditionFalse, message, false
 	}
 	switch {
 	case conflict:
 		failed(fleetmanagementv1alpha1.ReasonAttributeConflict, fmt.Sprintf(
-			"Another client has already set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", joinItems(plan.Conflicts)))
+			"Another client has already set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", wording.Join(plan.Conflicts)))
 	case notAllowed != "":
 		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "No attributes were set. "+notAllowed)
 	case settingsRejected:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", result.Message, settingsReason))
 	case len(invalid) > 0:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Candor could not set %s. See the AttributesInvalid condition for details.",
-			result.Message, formatCount(len(invalid), "other attribute")))
+			result.Message, wording.Count(len(invalid), "other attribute")))
 	case len(plan.Conflicts) > 0:
-		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
+		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", wording.Join(plan.Conflicts))
 	}
 	return result, nil
 }
@@ -252,11 +254,11 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	s.Writer.Submit(c.Spec.ID, plan.Ops)
 	if len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy != fleetmanagementv1alpha1.ConflictSkip {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventAttributeOverwritten, fmt.Sprintf(
-			"Overwriting attributes that another client has set: %s.", joinItems(plan.Conflicts)))
+			"Overwriting attributes that another client has set: %s.", wording.Join(plan.Conflicts)))
 	}
 	if len(ties) > 0 {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventPriorityTie, fmt.Sprintf(
-			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the sync whose name comes first alphabetically takes precedence.", joinItems(ties)))
+			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the sync whose name comes first alphabetically takes precedence.", wording.Join(ties)))
 	}
 	return lifecycle.ErrPending
 }
@@ -318,9 +320,9 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	}
 	if len(rejected) > 0 { // only warn, because an error would block the deletion forever
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonDeleteFailed, fmt.Sprintf(
-			"Fleet Management did not allow Candor to remove %s. Remove these attributes manually.", joinItems(quoteAll(rejected))))
+			"Fleet Management did not allow Candor to remove %s. Remove these attributes manually.", wording.Join(quoteAll(rejected))))
 	}
-	lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Released %s.", formatCount(len(c.Status.AttributeOwners), "remote attribute")))
+	lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Released %s.", wording.Count(len(c.Status.AttributeOwners), "remote attribute")))
 	return nil
 }
 
@@ -467,7 +469,7 @@ func (s *CollectorSyncer) setAttributesInvalid(c *fleetmanagementv1alpha1.Collec
 	}
 	return lifecycle.SetCondition(c, s.Clock.Now(), metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionAttributesInvalid, Status: metav1.ConditionTrue,
-		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "The following attributes could not be set: " + joinItems(invalid) + ".",
+		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "The following attributes could not be set: " + wording.Join(invalid) + ".",
 	})
 }
 
@@ -522,7 +524,7 @@ func SetupCollectors(mgr manager.Manager, options controller.Options, s *Collect
 // changesPolicy passes the events of a RemoteAttributePolicy that can change the attributes of collectors.
 var changesPolicy = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*fleetmanagementv1alpha1.RemoteAttributePolicy), e.ObjectNew.(*fleetmanagementv1alpha1.RemoteAttributePolicy)
-	return before.Generation != after.Generation || awaitsRemovalCheck(before) != awaitsRemovalCheck(after)
+	return before.Generation != after.Generation || planner.AwaitsRemovalCheck(before) != planner.AwaitsRemovalCheck(after)
 }}
 
 // enqueueID enqueues every Collector that has the given ID, regardless of namespace.
@@ -571,9 +573,9 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 // requestsForSelected returns a request for each registered Collector that o can select. The object must be a RemoteAttributePolicy or an
 // ExternalAttributeSync.
 func (s *CollectorSyncer) requestsForSelected(ctx context.Context, o client.Object) []reconcile.Request {
-	selector, err := compileSelector(o)
+	selector, err := planner.CompileSelector(o)
 	_, isPolicy := o.(*fleetmanagementv1alpha1.RemoteAttributePolicy)
-	dependsOnOthers := isPolicy && selector.includeRemoteAttributes
+	dependsOnOthers := isPolicy && selector.IncludesRemote
 	maySelectAny := err != nil || dependsOnOthers
 
 	var list fleetmanagementv1alpha1.CollectorList
@@ -584,7 +586,7 @@ func (s *CollectorSyncer) requestsForSelected(ctx context.Context, o client.Obje
 	for i := range list.Items {
 		c := &list.Items[i]
 		live, registered := s.Cache.Get(c.Spec.ID)
-		if registered && (maySelectAny || selector.matches(factsFromFleet(live, c.Status.AttributeOwners))) {
+		if registered && (maySelectAny || selector.Matches(planner.FactsFromFleet(live, c.Status.AttributeOwners))) {
 			selected = append(selected, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(c)})
 		}
 	}

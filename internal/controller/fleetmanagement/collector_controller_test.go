@@ -23,6 +23,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -58,7 +59,7 @@ func TestRetryAnnotationResendsARejectedChange(t *testing.T) {
 				visit(fleetclient.Collector{ID: "edge"})
 				return nil
 			}},
-			Selectors: &Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
+			Selectors: &planner.Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
 		})
 		g.Expect(s.Cache.Refresh(t.Context(), 0)).To(Succeed())
 		go func() { _ = s.Writer.Start(t.Context()) }()

@@ -22,6 +22,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -132,7 +133,7 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 	}
 	remotes := make([]discovery.Remote, 0, s.collectors.Cache.Len())
 	s.collectors.Cache.All(func(c fleetclient.Collector) bool {
-		attribute := facts{local: c.LocalAttributes, others: c.RemoteAttributes}.attribute
+		attribute := planner.FactsFromFleet(c, nil).Attribute
 		selected := (d.Spec.IncludeInactive || c.MarkedInactiveAt.IsZero()) && (len(matchers)+len(ids) == 0 || selector.Matches(c.ID, attribute)) &&
 			run.isAllowed(func(rules tenant.Rules) bool { return rules.CheckCollector(c.ID, attribute) == "" })
 		remotes = append(remotes, discovery.Remote{ID: c.ID, Name: c.ID, Selected: selected})

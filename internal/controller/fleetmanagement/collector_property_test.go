@@ -27,6 +27,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -164,7 +165,7 @@ func (s *attributeSimulation) restart() {
 	s.syncer = NewCollectorSyncer(CollectorConfig{
 		Client: &s.cluster, API: &s.fleet, Clock: clock.RealClock{}, Recorder: &events.FakeRecorder{}, Metrics: NewMetrics(),
 		Cache:     &collectors.Cache{Clock: clock.RealClock{}, List: s.fleet.list},
-		Selectors: &Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
+		Selectors: &planner.Selectors{}, ExternalAttributes: &extsync.Store{}, Limits: attributes.DefaultLimits(),
 	})
 	s.list()
 	ctx, stop := context.WithCancel(s.Context())

@@ -33,6 +33,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 	"github.com/candor-dev/candor/internal/fleet/validation"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -361,7 +362,7 @@ func isRejection(err error) bool {
 
 func (r *discoveryRun) recordChanges(reason, verb, cause string, names []string) {
 	if len(names) > 0 {
-		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, formatCount(len(names), r.kind.resource), r.namespace, cause, joinItems(names)))
+		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, wording.Count(len(names), r.kind.resource), r.namespace, cause, wording.Join(names)))
 	}
 }
 
@@ -386,18 +387,18 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 		id := plan.Rejected[0]
 		cause, _ := r.results.Get(resultKey{r.object.GetUID(), resultRejected + r.retry, id})
 		failure = &fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: r.interval, Err: fmt.Errorf(
-			"%s could not be created, including the one for %s %s: %v", formatCount(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
+			"%s could not be created, including the one for %s %s: %v", wording.Count(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
 	result := lifecycle.SyncResult{
 		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.recordConflicts(plan.Conflicts, isKnown) },
-		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, formatCount(int(plan.Observed), r.kind.remote)),
+		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, wording.Count(int(plan.Observed), r.kind.remote)),
 	}
 	truncated := metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionTruncatedConflicts, Status: metav1.ConditionFalse,
 		Reason: fleetmanagementv1alpha1.ReasonNoConflictsTruncated, Message: "status.conflicts is complete.",
 	}
 	if n := len(plan.Conflicts); n > 0 {
-		result.Message += fmt.Sprintf(" See status.conflicts for %s.", formatCount(n, "conflict"))
+		result.Message += fmt.Sprintf(" See status.conflicts for %s.", wording.Count(n, "conflict"))
 		if n > maxStatusItems {
 			truncated.Status, truncated.Reason = metav1.ConditionTrue, r.kind.truncatedReason
 			truncated.Message = fmt.Sprintf("status.conflicts contains the first %d of %d conflicts.", maxStatusItems, n)
@@ -426,7 +427,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of the %d imported %ss (%s). ",
-		len(s.IDs), s.Total, r.kind.remote, joinFirst(s.IDs, 3))
+		len(s.IDs), s.Total, r.kind.remote, wording.JoinFirst(s.IDs, 3))
 	if r.token != "" {
 		message += "The current approval token was issued for a different removal. "
 	}

@@ -18,6 +18,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/test/support/match"
 )
 
@@ -150,6 +151,6 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 
 func TestJoinFirst(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(joinFirst([]string{"a", "b"}, 2)).To(Equal("a, b"))
-	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
+	g.Expect(wording.JoinFirst([]string{"a", "b"}, 2)).To(Equal("a, b"))
+	g.Expect(wording.JoinFirst([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
 }

@@ -35,10 +35,13 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
+	"github.com/candor-dev/candor/internal/fleet/dryrun"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/inventory"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -71,7 +74,7 @@ type ExternalSyncConfig struct {
 	Collectors *collectors.Cache
 	// Pipelines caches the pipelines in Fleet Management. It is nil if the pipeline controller is disabled.
 	Pipelines *inventory.Inventory[fleetclient.Pipeline]
-	Selectors *Selectors
+	Selectors *planner.Selectors
 	Limits    attributes.Limits
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
@@ -108,14 +111,14 @@ func NewExternalSyncSyncer(config ExternalSyncConfig) *ExternalSyncSyncer {
 
 // SetupExternalSyncs adds the external-sync controller to the manager. The collector controller must also be enabled.
 func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *ExternalSyncSyncer) error {
-	enqueueSelecting := s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{}, factsFromStatus)
+	enqueue := enqueueSelecting(s.Selectors, s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{}, planner.FactsFromStatus)
 	b := builderFor(mgr, options, "external-sync", &fleetmanagementv1alpha1.ExternalAttributeSync{}).
-		Watches(&fleetmanagementv1alpha1.Collector{}, enqueueSelecting).
+		Watches(&fleetmanagementv1alpha1.Collector{}, enqueue).
 		Watches(&fleetmanagementv1alpha1.ExternalAttributeSync{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
 			uid := e.Object.GetUID()
 			s.states.Delete(uid)
 			s.Attributes.Delete(uid)
-			s.Selectors.forget(uid)
+			s.Selectors.Forget(uid)
 		}})
 	b = s.Tenancy.watch(b, func(ctx context.Context, namespace string) []reconcile.Request {
 		return lifecycle.Requests(ctx, s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{}, client.InNamespace(namespace))
@@ -167,12 +170,12 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 		recheck = max(shorterDelay(recheck, next.Sub(now)), time.Second)
 	}
 
-	var preview *syncPreview
+	var preview *dryrun.Preview
 	if plan.UsesRecords && extsync.DryRunMode(o) != "" {
 		if preview, err = s.preview(ctx, o, state.Records, plan, existing); err != nil {
 			return lifecycle.SyncResult{}, err
 		}
-		o.Status.AffectedPipelines = preview.listAffected()
+		o.Status.AffectedPipelines = preview.ListAffected()
 		recheck = shorterDelay(recheck, previewInterval+countDelay(len(existing)))
 	}
 
@@ -197,7 +200,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	result := describeResult(o, state, plan, preview, progress, selected, isUpdated)
 	result.PollAfter = recheck
 	if preview != nil && result.Reason == fleetmanagementv1alpha1.ReasonDryRun { // users who cannot read the sync can often read events
-		result.EventMessage = dryRunNote + " See the Ready condition."
+		result.EventMessage = dryrun.SyncNote + " See the Ready condition."
 	}
 	result.Message = strings.TrimSuffix(result.Message, shortScheduleNote) // a reused message may still end with the note
 	if schedule.IsTooShort && result.Reason == fleetmanagementv1alpha1.ReasonSynced {
@@ -213,7 +216,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 			assign()
 		}
 		if plan.AppliesRecords && plan.Removal.Lost > 0 {
-			lifecycle.RecordEvent(s.Recorder, o, normal, fleetmanagementv1alpha1.EventAttributesRemoved, "Removing "+describeLoss(plan.Removal))
+			lifecycle.RecordEvent(s.Recorder, o, normal, fleetmanagementv1alpha1.EventAttributesRemoved, "Removing "+plan.Removal.DescribeLoss())
 		}
 		if isFetched && !hadDuplicates && state.Records.Duplicates > 0 {
 			lifecycle.RecordEvent(s.Recorder, o, warning, fleetmanagementv1alpha1.ReasonDuplicateRecords, describeDuplicates(state.Records)+".")
@@ -233,7 +236,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	if err != nil {
 		return invalid(fleetmanagementv1alpha1.ReasonInvalidSchedule, fmt.Errorf("spec.%w", err))
 	}
-	if _, err := s.Selectors.get(o); err != nil {
+	if _, err := s.Selectors.Get(o); err != nil {
 		return invalid(fleetmanagementv1alpha1.ReasonValidationError, fmt.Errorf("spec.selector is invalid: %w", err))
 	}
 	if ref := o.Spec.Source.SecretRef; ref != nil && ref.Namespace != "" && ref.Namespace != o.Namespace {
@@ -251,7 +254,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 // modified. The second result maps the ID of each registered collector to true if o's selector matches that collector.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
-	selector, err := s.Selectors.get(o)
+	selector, err := s.Selectors.Get(o)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -274,7 +277,7 @@ func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagem
 		}
 		existing[c.Spec.ID] = c
 		if live, isRegistered := s.Collectors.Get(c.Spec.ID); isRegistered {
-			selected[c.Spec.ID] = selector.matches(factsFromFleet(live, c.Status.AttributeOwners))
+			selected[c.Spec.ID] = selector.Matches(planner.FactsFromFleet(live, c.Status.AttributeOwners))
 		}
 	}
 	return existing, selected, nil
@@ -365,16 +368,11 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 	return secret.Data, nil
 }
 
-// newSyncLayer returns an empty attribute layer for o.
-func newSyncLayer(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer {
-	return attributes.Layer{Kind: fleetmanagementv1alpha1.OwnerExternalAttributeSync, Name: client.ObjectKeyFromObject(o).String()}
-}
-
 // currentAttributes returns the attributes that o currently assigns to each registered collector.
 func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.ExternalAttributeSync,
 	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
 ) extsync.Attributes {
-	current, assigned, layer := extsync.Attributes{}, s.Attributes.Assigned(o.UID), newSyncLayer(o)
+	current, assigned, layer := extsync.Attributes{}, s.Attributes.Assigned(o.UID), planner.SyncLayer(o)
 	for id, isSelected := range selected {
 		collectorAttributes, isKnown := assigned[id], true
 		if isSelected || assigned == nil {
@@ -394,7 +392,7 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 func countProgress(o *fleetmanagementv1alpha1.ExternalAttributeSync, plan extsync.Plan,
 	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
 ) (progress attributes.Progress) {
-	layer := newSyncLayer(o)
+	layer := planner.SyncLayer(o)
 	for id := range selected {
 		layer.Attributes = plan.Assigned[id]
 		progress.Add(layer, existing[id])
@@ -427,7 +425,7 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	if isTruncated {
 		truncated.Status, truncated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonOwnedKeysTruncated
 		truncated.Message = fmt.Sprintf("status.ownedKeys is empty because the attributes of %s exceed the field's size limit. The collectors will still receive all attributes.",
-			formatCount(collectors, "collector"))
+			wording.Count(collectors, "collector"))
 	}
 	status, last := &o.Status, meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated)
 	isUnchanged := last != nil && last.Message == truncated.Message && equality.Semantic.DeepEqual(status.OwnedKeys, owned)
@@ -460,8 +458,8 @@ func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *exts
 	if isEmpty := plan.HasNewRecords && state.Records.Count == 0; len(plan.Desired) == 0 && !isEmpty {
 		cause = state.Records.ExplainNoMatch(maps.Keys(selected))
 	}
-	message := joinSentences(
-		fmt.Sprintf("Attribute removal needs approval: %s. Existing attributes were kept.", describeRemoval(plan.Removal)), cause,
+	message := wording.Sentences(
+		fmt.Sprintf("Attribute removal needs approval: %s. Existing attributes were kept.", plan.Removal.DescribeExcess()), cause,
 		state.Records.DescribeSkipped(), extsync.DescribeWrongToken(o),
 		fmt.Sprintf("To approve the removal, set the %s annotation to %q.", fleetmanagementv1alpha1.AnnotationApproveRemoval, plan.Removal.Token),
 	)
@@ -493,7 +491,7 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 const shortScheduleNote = " The interval in spec.schedule is shorter than 30s, so Candor will fetch the records every 30s."
 
 // describeResult builds the SyncResult for o. Call it only if o is paused or its last fetch succeeded.
-func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, preview *syncPreview,
+func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, preview *dryrun.Preview,
 	progress attributes.Progress, selected map[string]bool, isUpdated bool,
 ) lifecycle.SyncResult {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""
@@ -511,7 +509,7 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case err != nil:
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Status: metav1.ConditionFalse,
-			Message: err.Error() + ". " + describeDryRun(o, records, plan, preview, selected),
+			Message: err.Error() + ". " + dryrun.DescribeSync(o, records, plan, preview, selected),
 		}
 	case !isDryRun && stalled != nil:
 		return lifecycle.SyncResult{Reason: stalled.Reason, Message: stalled.Message, Status: metav1.ConditionFalse}
@@ -520,54 +518,36 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case records == nil && !isUpdated && last != nil && slices.Contains(reusable, last.Reason): // no records in memory after a restart
 		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	case isDryRun:
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonDryRun, Message: describeDryRun(o, records, plan, preview, selected)}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonDryRun, Message: dryrun.DescribeSync(o, records, plan, preview, selected)}
 	case records != nil && !state.Applied && !plan.AppliesRecords:
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonSynced, Status: metav1.ConditionUnknown, Silent: true,
-			Message: fmt.Sprintf("Fetched %s. Candor will set the attributes once it has listed the collectors.", formatCount(records.Count, "record")),
+			Message: fmt.Sprintf("Fetched %s. Candor will set the attributes once it has listed the collectors.", wording.Count(records.Count, "record")),
 		}
 	case status.RecordsSeen == 0:
 		return lifecycle.SyncResult{
-			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences("The source returned no records, so no attributes were set.", records.DescribeSkipped()),
+			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: wording.Sentences("The source returned no records, so no attributes were set.", records.DescribeSkipped()),
 		}
 	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors may register later
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: joinSentences(fmt.Sprintf(
-			"Fetched %s. This namespace has no registered Collectors yet.", formatCount(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: wording.Sentences(fmt.Sprintf(
+			"Fetched %s. This namespace has no registered Collectors yet.", wording.Count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	case status.RecordsApplied == 0 && progress.Overridden == 0:
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: joinSentences(
-			fmt.Sprintf("Fetched %s, but no attributes were set.", formatCount(int(status.RecordsSeen), "record")),
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: wording.Sentences(
+			fmt.Sprintf("Fetched %s, but no attributes were set.", wording.Count(int(status.RecordsSeen), "record")),
 			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeMissing(selected), records.DescribeSkipped())}
 	default:
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences(
-			fmt.Sprintf("Synced %s for %s from %s.", formatCount(int(status.AttributesApplied), "attribute"), formatCount(int(status.RecordsApplied), "collector"),
-				formatCount(int(status.RecordsSeen), "record")), describeOverridden(progress), records.DescribeMissing(selected), records.DescribeSkipped())}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: wording.Sentences(
+			fmt.Sprintf("Synced %s for %s from %s.", wording.Count(int(status.AttributesApplied), "attribute"), wording.Count(int(status.RecordsApplied), "collector"),
+				wording.Count(int(status.RecordsSeen), "record")), describeOverridden(progress), records.DescribeMissing(selected), records.DescribeSkipped())}
 	}
-}
-
-func describeLoss(r extsync.Removal) string {
-	return fmt.Sprintf("%s from %s, with keys such as %q and collectors such as %q.", formatCount(r.Lost, "attribute"), formatCount(r.Losing, "collector"), r.Keys, r.IDs)
-}
-
-func describeRemoval(r extsync.Removal) string {
-	if loss := r.KeyLoss; loss != nil {
-		return fmt.Sprintf("%d of %s would lose the attribute %q (affected collectors include %q), but spec.maxShrinkPercent is %d",
-			loss.Losing, formatCount(loss.Collectors, "collector"), loss.Key, r.IDs, r.MaxPercent)
-	}
-	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed (affected collectors include %q), but spec.maxShrinkPercent is %d",
-		r.LosingAll, formatCount(r.Collectors, "collector"), r.Lost, formatCount(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
 }
 
 func describeDuplicates(records *extsync.Records) string {
 	subject := "1 record has"
 	if records.Duplicates > 1 {
-		subject = formatCount(records.Duplicates, "record") + " have"
+		subject = wording.Count(records.Duplicates, "record") + " have"
 	}
 	return fmt.Sprintf("%s the same collector ID as an earlier record, for example %q", subject, records.DuplicateIDs)
-}
-
-// joinSentences joins its non-empty arguments with spaces.
-func joinSentences(all ...string) string {
-	return strings.Join(slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" }), " ")
 }
 
 // shorterDelay returns the shorter of two delays. A zero delay is treated as unset.

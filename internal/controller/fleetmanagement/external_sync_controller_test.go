@@ -28,6 +28,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -121,7 +122,7 @@ func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externa
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			err := c.List(ctx, list, options...)
 			if all, ok := list.(*fleetmanagementv1alpha1.CollectorList); ok && e.arrived != nil {
-				layer := newSyncLayer(newSync())
+				layer := planner.SyncLayer(newSync())
 				for i := range all.Items {
 					layer.Attributes = e.arrived[all.Items[i].Spec.ID]
 					setArrived(&all.Items[i], layer)
@@ -140,7 +141,7 @@ func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externa
 		},
 	}).Build()
 	e.config = ExternalSyncConfig{
-		Client: e.client, Secrets: e.client, Sources: &e.fakeSource, Selectors: &Selectors{}, Clock: e.clock, Recorder: events.NewFakeRecorder(100),
+		Client: e.client, Secrets: e.client, Sources: &e.fakeSource, Selectors: &planner.Selectors{}, Clock: e.clock, Recorder: events.NewFakeRecorder(100),
 		Limits:  attributes.DefaultLimits(),
 		Metrics: NewMetrics(), EnqueueCollectors: func(_ context.Context, _ string, ids []string) { e.enqueued = append(e.enqueued, ids...) },
 	}

@@ -109,7 +109,7 @@ func TestALostColumnIsNamed(t *testing.T) {
 	plan := extsync.NewPlan(sync, state, extsync.Attributes{"edge": four}, map[string]bool{"edge": true}, time.Unix(1, 0))
 	g := NewWithT(t)
 	g.Expect(plan.NeedsApproval).To(BeTrue())
-	g.Expect(describeRemoval(plan.Removal)).To(match.Substrings("1 of 1 collector", `"env"`))
+	g.Expect(plan.Removal.DescribeExcess()).To(match.Substrings("1 of 1 collector", `"env"`))
 }
 
 func TestARemovalContinuesAfterARestart(t *testing.T) {

@@ -30,7 +30,7 @@ func (s *PipelineSyncer) updateApplied(ctx context.Context, p *fleetmanagementv1
 
 	stored := p.Status.Collectors
 	var counts *fleetmanagementv1alpha1.PipelineCollectors
-	live, exists := s.Inventory.Get(countedID(p))
+	live, exists := s.Inventory.Get(pipelines.CountedID(p))
 	if exists {
 		causes := s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All)
 		counts = rollout.Count(live, s.Collectors.All, listed.Collectors, causes, stored)
@@ -80,14 +80,6 @@ func (s *PipelineSyncer) listTimes() (rollout.ListTimes, bool) {
 	return listed, !listed.Collectors.IsZero() && !listed.Pipelines.IsZero()
 }
 
-// countedID returns the ID of the pipeline whose collectors p's status counts.
-func countedID(p *fleetmanagementv1alpha1.Pipeline) string {
-	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
-		return elsewhere.ID
-	}
-	return p.Status.ID
-}
-
 // restoreTracker passes the statuses that an earlier process has stored to the tracker.
 func (s *PipelineSyncer) restoreTracker(ctx context.Context) {
 	var list fleetmanagementv1alpha1.PipelineList
@@ -95,7 +87,7 @@ func (s *PipelineSyncer) restoreTracker(ctx context.Context) {
 		logf.FromContext(ctx).Error(err, "Failed to list Pipelines")
 	}
 	for i := range list.Items {
-		s.tracker.Restore(countedID(&list.Items[i]), list.Items[i].Status.Collectors)
+		s.tracker.Restore(pipelines.CountedID(&list.Items[i]), list.Items[i].Status.Collectors)
 	}
 }
 
@@ -118,7 +110,7 @@ func (s *PipelineSyncer) hideErrors(ctx context.Context, p *fleetmanagementv1alp
 // isOfOtherNamespace reports whether a Pipeline in another namespace than p's manages a live pipeline other than p's. Namespaces with the
 // same name count as the same in all clusters.
 func (s *PipelineSyncer) isOfOtherNamespace(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) bool {
-	if live.ID == countedID(p) {
+	if live.ID == pipelines.CountedID(p) {
 		return false
 	}
 	if owner, isOwned := pipelines.OwnerOf(live); isOwned {

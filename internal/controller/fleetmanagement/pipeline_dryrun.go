@@ -5,15 +5,14 @@ package fleetmanagement
 
 import (
 	"context"
-	"fmt"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/dryrun"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
-	"github.com/candor-dev/candor/internal/fleet/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -77,22 +76,14 @@ func (s *PipelineSyncer) validateRemotely(ctx context.Context, p *fleetmanagemen
 	return err
 }
 
-// preview compares p with its live pipeline. That pipeline can belong to another Pipeline, so that a copy of a manifest can preview a change.
+// preview describes the collectors that p would reach.
 func (s *PipelineSyncer) preview(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
-	input, want := s.buildInput(ctx, p), s.desiredPipeline(p)
-	candidates := append(pipelines.Managed(input), s.Inventory.Named(want.Name)...)
-	if len(candidates) == 0 {
-		return fmt.Sprintf("%s No pipeline named %q exists yet.", rollout.Preview(nil, want, s.Collectors.All), want.Name), nil
-	}
-	if err := s.Tenancy.checkAdoption(ctx, p.Namespace, candidates[0]); err != nil {
-		return rollout.Preview(nil, want, s.Collectors.All), ignoreTerminal(err) // a comparison would reveal another tenant's collectors
-	}
-	preview, decision := rollout.Preview(&candidates[0], want, s.Collectors.All), pipelines.Decide(input)
-	isCopy := decision.Elsewhere != nil || strings.HasPrefix(input.ManagerOf(candidates[0]), p.Namespace+"/")
-	if decision.Reason == fleetmanagementv1alpha1.ReasonNameInUse && !isCopy {
-		preview += " However, Candor would not apply it. " + decision.Message
-	}
-	return preview, nil
+	var refusal error
+	preview := dryrun.DescribePipeline(s.buildInput(ctx, p), s.Collectors.All, func(live fleetclient.Pipeline) bool {
+		refusal = s.Tenancy.checkAdoption(ctx, p.Namespace, live)
+		return refusal == nil
+	})
+	return preview, ignoreTerminal(refusal)
 }
 
 // ignoreTerminal returns nil if err is a Terminal fault. Otherwise, it returns err.

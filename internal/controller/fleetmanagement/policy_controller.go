@@ -22,7 +22,9 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -38,7 +40,7 @@ const maxMatchedIDs = 1000
 type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
-	Selectors *Selectors
+	Selectors *planner.Selectors
 	Limits    attributes.Limits
 	// CheckListed returns an error if the collectors have not been listed yet. This field may be nil.
 	CheckListed func() error
@@ -50,11 +52,11 @@ type PolicySyncer struct {
 
 // SetupPolicies adds the remoteattributepolicy controller to the manager.
 func SetupPolicies(mgr manager.Manager, options controller.Options, s *PolicySyncer) error {
-	enqueueSelecting := s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.RemoteAttributePolicyList{}, shownFacts)
+	enqueue := enqueueSelecting(s.Selectors, s.Client, &fleetmanagementv1alpha1.RemoteAttributePolicyList{}, planner.ShownFacts)
 	b := builderFor(mgr, options, "remoteattributepolicy", &fleetmanagementv1alpha1.RemoteAttributePolicy{}).
-		Watches(&fleetmanagementv1alpha1.Collector{}, enqueueSelecting).
+		Watches(&fleetmanagementv1alpha1.Collector{}, enqueue).
 		Watches(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
-			s.Selectors.forget(e.Object.GetUID())
+			s.Selectors.Forget(e.Object.GetUID())
 		}})
 	b = s.Tenancy.watch(b, func(ctx context.Context, namespace string) []reconcile.Request {
 		return lifecycle.Requests(ctx, s.Client, &fleetmanagementv1alpha1.RemoteAttributePolicyList{}, client.InNamespace(namespace))
@@ -64,7 +66,7 @@ func SetupPolicies(mgr manager.Manager, options controller.Options, s *PolicySyn
 
 // Sync implements lifecycle.Syncer.
 func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) (lifecycle.SyncResult, error) {
-	awaitsCheck := awaitsRemovalCheck(p)
+	awaitsCheck := planner.AwaitsRemovalCheck(p)
 	if !awaitsCheck { // before any failure, whose status would otherwise look like that of an earlier version
 		allowRemovals(p, s.Clock.Now())
 	}
@@ -100,8 +102,8 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 		return result, nil
 	}
 	if len(ids) > 0 {
-		message := fmt.Sprintf("The attributes are set on %d of %s.", progress.Applied, formatCount(len(ids), "collector"))
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: joinSentences(message, describeOverridden(progress))}, nil
+		message := fmt.Sprintf("The attributes are set on %d of %s.", progress.Applied, wording.Count(len(ids), "collector"))
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: wording.Sentences(message, describeOverridden(progress))}, nil
 	}
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	wasNoMatch := last != nil && last.Reason == fleetmanagementv1alpha1.ReasonNoMatch && last.ObservedGeneration == p.Generation
@@ -137,7 +139,7 @@ func (m *policyMatches) addOwned(id string, owned map[string]string, isSelected 
 
 // match finds the selected collectors, and counts those that have the attributes.
 func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy, rules tenant.Rules) (policyMatches, error) {
-	compiled, err := s.Selectors.get(p)
+	compiled, err := s.Selectors.Get(p)
 	if err != nil {
 		return policyMatches{}, &fault.Fault{
 			Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: fmt.Errorf("spec.selector is invalid: %w", err),
@@ -154,7 +156,7 @@ func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.Rem
 		return policyMatches{}, err
 	}
 
-	policy := compilePolicy(p, compiled)
+	policy := planner.CompilePolicy(p, compiled)
 	selects := s.selectorAmong(policy, all, rules)
 	unselected := policy.Layer
 	unselected.Attributes = nil
@@ -195,31 +197,24 @@ func (s *PolicySyncer) selectorAmong(policy attributes.Policy, all []fleetmanage
 
 	// The list can have another version of the policy, and omits a forbidden one.
 	isSelf := func(other attributes.Policy) bool { return other.Name == policy.Name }
-	policies := append(slices.DeleteFunc(compilePolicies(all, s.Selectors, rules), isSelf), policy)
+	policies := append(slices.DeleteFunc(planner.CompilePolicies(all, s.Selectors, rules), isSelf), policy)
 	attributes.SortPolicies(policies)
 	index := slices.IndexFunc(policies, isSelf)
 
 	limits := s.Limits
 	limits.Forbidden = rules.CheckAttribute
 	return func(c *fleetmanagementv1alpha1.Collector) bool {
-		return attributes.Select(policies, targetFromStatus(c), limits)[index].IsSelected
+		return attributes.Select(policies, planner.TargetFromStatus(c), limits)[index].IsSelected
 	}
 }
 
 func listPriorities(policies []fleetmanagementv1alpha1.RemoteAttributePolicy) map[string]int32 {
 	priorities := make(map[string]int32, len(policies))
 	for i := range policies {
-		layer := newPolicyLayer(&policies[i])
+		layer := planner.PolicyLayer(&policies[i])
 		priorities[layer.Name] = layer.Priority
 	}
 	return priorities
-}
-
-func newPolicyLayer(p *fleetmanagementv1alpha1.RemoteAttributePolicy) attributes.Layer {
-	return attributes.Layer{
-		Kind: fleetmanagementv1alpha1.OwnerRemoteAttributePolicy, Name: client.ObjectKeyFromObject(p).String(),
-		Priority: p.Spec.Priority, Attributes: p.Spec.Attributes,
-	}
 }
 
 func (s *PolicySyncer) setTruncated(p *fleetmanagementv1alpha1.RemoteAttributePolicy, matched int) {

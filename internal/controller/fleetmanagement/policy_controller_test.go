@@ -21,7 +21,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
-	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/planner"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/fakes/fakeclient"
@@ -49,7 +49,7 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 	for i := range collectors {
 		c := &fleetmanagementv1alpha1.Collector{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: fmt.Sprintf("c-%d", i)}}
 		c.Spec.ID, c.Status.Registered = fmt.Sprintf("edge-%04d", i), true
-		setArrived(c, newPolicyLayer(p))
+		setArrived(c, planner.PolicyLayer(p))
 		objects = append(objects, c)
 	}
 	f := &policyFixture{recorder: events.NewFakeRecorder(10)}
@@ -69,7 +69,7 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 	f.reconciler = &lifecycle.Reconciler[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 		Client: f.client, Recorder: f.recorder, Now: clock.Now,
 		Condition: fleetmanagementv1alpha1.ConditionSynced, Summary: fleetmanagementv1alpha1.ConditionReady,
-		Syncer: &PolicySyncer{Client: f.client, Selectors: &Selectors{}, Clock: clock, Metrics: NewMetrics()},
+		Syncer: &PolicySyncer{Client: f.client, Selectors: &planner.Selectors{}, Clock: clock, Metrics: NewMetrics()},
 	}
 	return f
 }
@@ -149,42 +149,6 @@ func TestStatusContainsUpTo1000CollectorIDs(t *testing.T) {
 	g.Expect(p.Status.MatchedCollectorIDs).To(HaveLen(maxMatchedIDs))
 	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Truncated", "True/MatchedIDsTruncated"))
 	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Ready", "True/Matched"))
-}
-
-func TestASyncSelectsByTheAttributesWithoutCandor(t *testing.T) {
-	local := map[string]string{"env": "prod"}
-	previous := "dev"
-	owned := []fleetmanagementv1alpha1.AttributeOwner{{Key: "ring", Value: "1"}, {Key: "tier", Value: "gold", PreviousValue: &previous}}
-	remote := map[string]string{"ring": "1", "tier": "gold", "env": "test", "collector.os": "plan9"}
-	for name, c := range map[string]struct {
-		matcher string
-		remote  bool
-		matches bool
-	}{
-		"local attribute":                              {matcher: "env=prod", matches: true},
-		"part of a local attribute":                    {matcher: "env=~pro", matches: false},
-		"remote attribute without includeRemote":       {matcher: "env=test", matches: false},
-		"remote attribute with includeRemote":          {matcher: "env=test", remote: true, matches: true},
-		"attribute set by Candor":                      {matcher: "ring=1", remote: true, matches: false},
-		"previous value of an attribute set by Candor": {matcher: "tier=dev", remote: true, matches: true},
-		"remote attribute with a reserved name":        {matcher: "collector.os=plan9", remote: true, matches: false},
-		"collector ID in lowercase":                    {matcher: "collector.id=edge", matches: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			o := newSync()
-			o.Spec.Selector = fleetmanagementv1alpha1.PolicySelector{Matchers: []string{c.matcher}, IncludeRemoteAttributes: c.remote}
-			compiled, err := compileSelector(o)
-			g.Expect(err).NotTo(HaveOccurred())
-			others := map[string]string{"env": "test", "collector.os": "plan9"}
-			status := fleetmanagementv1alpha1.CollectorStatus{Registered: true, LocalAttributes: local, OtherRemoteAttributes: others, AttributeOwners: owned}
-			live := factsFromFleet(fleetclient.Collector{ID: "edge", LocalAttributes: local, RemoteAttributes: remote}, owned)
-			g.Expect(compiled.matches(live)).To(Equal(c.matches))
-			g.Expect(factsFromStatus(&fleetmanagementv1alpha1.Collector{
-				Spec: fleetmanagementv1alpha1.CollectorSpec{ID: "edge"}, Status: status,
-			}).equal(live)).To(BeTrue(), "the facts in the status and in Fleet Management are equal")
-		})
-	}
 }
 
 func TestPolicyIsUnknownUntilCollectorsAreListed(t *testing.T) {

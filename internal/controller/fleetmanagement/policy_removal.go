@@ -12,20 +12,9 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
-
-// awaitsRemovalCheck reports whether a policy must keep its attributes on the collectors that it no longer selects. Versions that did not
-// set the Stalled condition hid Candor's own attributes from the selector, so the same spec can select other collectors after an upgrade.
-func awaitsRemovalCheck(p *fleetmanagementv1alpha1.RemoteAttributePolicy) bool {
-	if !p.Spec.Selector.IncludeRemoteAttributes {
-		return false
-	}
-	if stalled := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionStalled); stalled != nil {
-		return stalled.Status == metav1.ConditionTrue
-	}
-	return p.Status.ObservedGeneration == p.Generation
-}
 
 // allowRemovals records that a policy needs no approval.
 func allowRemovals(p *fleetmanagementv1alpha1.RemoteAttributePolicy, now time.Time) {
@@ -53,9 +42,9 @@ func checkRemoval(p *fleetmanagementv1alpha1.RemoteAttributePolicy, owned, kept 
 		return ""
 	}
 
-	message := joinSentences(
+	message := wording.Sentences(
 		fmt.Sprintf("Attribute removal needs approval: %d of %s, such as %q, would lose the attributes %q. Existing attributes were kept.",
-			removal.Losing, formatCount(removal.Collectors, "collector"), removal.IDs, removal.Keys),
+			removal.Losing, wording.Count(removal.Collectors, "collector"), removal.IDs, removal.Keys),
 		"Since Candor was upgraded, the selector also reads the attributes that other resources set.",
 		extsync.DescribeWrongToken(p),
 		fmt.Sprintf("Correct spec.selector, or approve the removal by setting the %s annotation to %q.",

@@ -16,12 +16,13 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // describeUnfinished returns the result for a RemoteAttributePolicy or ExternalAttributeSync whose progress is not done.
 func describeUnfinished(p attributes.Progress) lifecycle.SyncResult {
-	total := formatCount(p.Applied+p.Overridden+p.Applying+p.Failed, "collector")
+	total := wording.Count(p.Applied+p.Overridden+p.Applying+p.Failed, "collector")
 	if p.Failed > 0 {
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonCollectorsFailed, Status: metav1.ConditionFalse, Message: fmt.Sprintf(
 			"Candor cannot update the attributes of %d of %s. See the conditions of Collector %s, which reports %s.",
@@ -37,7 +38,7 @@ func describeOverridden(p attributes.Progress) string {
 	if p.Overridden == 0 {
 		return ""
 	}
-	return fmt.Sprintf("On %s, a value from another resource or client takes precedence.", formatCount(p.Overridden, "collector"))
+	return fmt.Sprintf("On %s, a value from another resource or client takes precedence.", wording.Count(p.Overridden, "collector"))
 }
 
 func syncedReason(c *fleetmanagementv1alpha1.Collector) string {

@@ -19,6 +19,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -106,7 +107,7 @@ func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha
 }
 
 func (s *TenantPolicySyncer) formatMessage(p *fleetmanagementv1alpha1.TenantPolicy, matched int) string {
-	message := fmt.Sprintf("Applies to %s in %s", formatCount(len(p.Spec.Subjects), "subject"), formatCount(matched, "namespace"))
+	message := fmt.Sprintf("Applies to %s in %s", wording.Count(len(p.Spec.Subjects), "subject"), wording.Count(matched, "namespace"))
 	if matched == 0 {
 		message += " (spec.namespaceSelector matches no namespace)"
 	}

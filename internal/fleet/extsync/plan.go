@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 	"github.com/candor-dev/candor/internal/formats/stablequote"
 )
 
@@ -190,4 +191,19 @@ func NewRemoval(before, after Attributes, maxPercent int, blocked time.Time) Rem
 	}
 	r.Token = hex.EncodeToString(hash.Sum(nil))[:tokenLength]
 	return r
+}
+
+// DescribeLoss returns the end of a sentence that counts the removed attributes and gives examples.
+func (r Removal) DescribeLoss() string {
+	return fmt.Sprintf("%s from %s, with keys such as %q and collectors such as %q.", wording.Count(r.Lost, "attribute"), wording.Count(r.Losing, "collector"), r.Keys, r.IDs)
+}
+
+// DescribeExcess returns a clause that compares a large removal with spec.maxShrinkPercent.
+func (r Removal) DescribeExcess() string {
+	if loss := r.KeyLoss; loss != nil {
+		return fmt.Sprintf("%d of %s would lose the attribute %q (affected collectors include %q), but spec.maxShrinkPercent is %d",
+			loss.Losing, wording.Count(loss.Collectors, "collector"), loss.Key, r.IDs, r.MaxPercent)
+	}
+	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed (affected collectors include %q), but spec.maxShrinkPercent is %d",
+		r.LosingAll, wording.Count(r.Collectors, "collector"), r.Lost, wording.Count(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
 }

@@ -115,3 +115,11 @@ func IsAwaitingChange(elsewhere *fleetmanagementv1alpha1.ManagedElsewhere, now t
 func DescribeElsewhere(elsewhere *fleetmanagementv1alpha1.ManagedElsewhere, name string) string {
 	return fmt.Sprintf("Remote pipeline %q is in sync and is managed by Pipeline %s in cluster %s.", name, elsewhere.Pipeline, elsewhere.Cluster)
 }
+
+// CountedID returns the ID of the pipeline whose collectors p's status counts.
+func CountedID(p *fleetmanagementv1alpha1.Pipeline) string {
+	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
+		return elsewhere.ID
+	}
+	return p.Status.ID
+}

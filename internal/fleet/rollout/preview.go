@@ -12,6 +12,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/lint"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 )
 
 // maxExampleLength is the maximum length of a collector ID in a message, in characters.
@@ -41,14 +42,10 @@ func Preview(before *fleetclient.Pipeline, after fleetclient.Pipeline, collector
 			lost.add(c.ID)
 		}
 	}
-	noun := "collectors"
-	if reached.size == 1 {
-		noun = "collector"
-	}
 	if before == nil {
-		return fmt.Sprintf("It would reach %d %s.", reached.size, noun)
+		return fmt.Sprintf("It would reach %s.", wording.Count(reached.size, "collector"))
 	}
-	return fmt.Sprintf("It would reach %d %s, gaining %s and losing %s.", reached.size, noun, gained, lost)
+	return fmt.Sprintf("It would reach %s, gaining %s and losing %s.", wording.Count(reached.size, "collector"), gained, lost)
 }
 
 func hasUnknownReach(pipeline fleetclient.Pipeline) bool {
