@@ -71,7 +71,7 @@ type Options struct {
 	Recovered func()
 }
 
-// Client calls Fleet Management. Callers are responsible for retrying failed requests. A Client is safe for concurrent use.
+// Client calls Fleet Management. Callers are responsible for retrying failed calls. A Client is safe for concurrent use.
 //
 // All errors are *fault.Fault values. Errors from failed requests wrap an *Error.
 type Client struct {
@@ -256,7 +256,15 @@ func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 	defer func() { c.options.Metrics.wait.Observe(c.options.Clock.Since(start).Seconds()) }()
 	c.restoreBurst(start)
 	reservation := c.limiter.ReserveN(start, 1)
-	delay := reservation.DelayFrom(start)
+	if !c.sleep(ctx, reservation.DelayFrom(start)) {
+		reservation.CancelAt(c.options.Clock.Now())
+		return notSentError(procedure, "the request was canceled while waiting for the rate limiter", ctx.Err()).toFault()
+	}
+	return nil
+}
+
+// sleep waits for the delay, and reports whether ctx is still active.
+func (c *Client) sleep(ctx context.Context, delay time.Duration) bool {
 	if delay > 0 && ctx.Err() == nil {
 		timer := c.options.Clock.NewTimer(delay)
 		defer timer.Stop()
@@ -265,11 +273,7 @@ func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 		case <-ctx.Done():
 		}
 	}
-	if ctx.Err() != nil {
-		reservation.CancelAt(c.options.Clock.Now())
-		return notSentError(procedure, "the request was canceled while waiting for the rate limiter", ctx.Err()).toFault()
-	}
-	return nil
+	return ctx.Err() == nil
 }
 
 // slowDown spaces out requests for reducedBurstPeriod after a 429 response. The caller must hold c.mu, and begin the pause afterwards.

@@ -15,6 +15,8 @@ import (
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (
@@ -23,6 +25,10 @@ const (
 	listCollectorsV2 = "/collector.v2.CollectorService/ListCollectors"
 	// pageSize is the number of collectors per page. Version 2 of the API allows at most 500.
 	pageSize = 500
+	// maxPageAttempts is less than maxFailures, so that one page cannot pause all requests.
+	maxPageAttempts = 3
+	// maxPagePause is the longest pause for which a list waits between two requests.
+	maxPagePause = time.Minute
 	// maxConfigError is the maximum length of CollectorState.ConfigError in bytes.
 	maxConfigError = 512
 )
@@ -82,8 +88,8 @@ type collectorV2 struct {
 func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 	states, seenTokens := stringPool{}, map[string]bool{}
 	for request := (listRequest{PageSize: pageSize, IncludeState: true}); ; {
-		var page listResponse
-		if err := callJSON(ctx, c, listCollectorsV2, request, &page); err != nil {
+		page, err := c.readPage(ctx, request)
+		if err != nil {
 			return err
 		}
 		for i := range page.Collectors {
@@ -98,6 +104,35 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 		seenTokens[page.NextPageToken] = true
 		request.PageToken = page.NextPageToken
 	}
+}
+
+// readPage retries a failed request, because a list of 60 pages would otherwise rarely complete if a few requests fail.
+func (c *Client) readPage(ctx context.Context, request listRequest) (listResponse, error) {
+	for attempt := 1; ; attempt++ {
+		var page listResponse
+		err := callJSON(ctx, c, listCollectorsV2, request, &page)
+		if err == nil {
+			return page, nil
+		}
+
+		// A failure of the first page discards nothing, and is more likely an outage. The caller then retries with its backoff.
+		isFirst, pause := request.PageToken == "", fault.Of(err, "").After
+		if isFirst || attempt == maxPageAttempts || !isTransient(err) || pause > maxPagePause {
+			return listResponse{}, err
+		}
+		if !c.sleep(ctx, pause) {
+			return listResponse{}, err
+		}
+	}
+}
+
+// isTransient reports whether the same request can succeed later.
+func isTransient(err error) bool {
+	failure, isRequestError := errors.AsType[*Error](err)
+	if !isRequestError || errors.Is(err, ErrOtherStack) {
+		return false
+	}
+	return failure.class == failed || failure.class == rateLimited
 }
 
 // stringPool interns the strings in collector states. Interning saves memory because thousands of collectors report the same strings.

@@ -77,9 +77,60 @@ func TestCollectorsAreListedInPages(t *testing.T) {
 	g.Expect(ids).To(HaveLen(1001))
 	g.Expect(f.server.Count("ListCollectors")).To(Equal(3))
 
-	f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: fleetserver.Hold(closedChannel())})
-	f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: fleetserver.ConnectError(connect.CodeUnavailable, "")})
+	f.server.Reset()
+	requests := 0
+	f.server.Fail(fleetserver.Rule{
+		Procedure: "ListCollectors", Respond: fleetserver.ConnectError(connect.CodeUnavailable, ""),
+		Match: func(proto.Message) bool { requests++; return requests > 1 },
+	})
 	g.Expect(f.ListCollectors(t.Context(), func(client.Collector) {})).NotTo(Succeed(), "a missing page")
+	g.Expect(f.server.Count("ListCollectors")).To(Equal(4), "the first page, and three attempts for the second")
+	g.Expect(f.Available()).To(Succeed(), "one page does not pause all requests")
+}
+
+func TestAFailedPageIsRetried(t *testing.T) {
+	for name, test := range map[string]struct {
+		failure     fleetserver.Response
+		failedPage  int
+		isCompleted bool
+	}{
+		"an outage at the first page":    {fleetserver.ConnectError(connect.CodeUnavailable, ""), 1, false},
+		"an outage":                      {fleetserver.ConnectError(connect.CodeUnavailable, ""), 2, true},
+		"a lost connection":              {fleetserver.Drop(), 3, true},
+		"a response that is cut off":     {fleetserver.PlainText(200, `{"collectors":[{"id":"x"},`, map[string]string{"Content-Type": "application/json"}), 2, true},
+		"a rate limit":                   {fleetserver.PlainText(429, "", map[string]string{"Retry-After": "20"}), 2, true},
+		"a rate limit at the first page": {fleetserver.PlainText(429, "", map[string]string{"Retry-After": "20"}), 1, false},
+		"a long rate limit":              {fleetserver.PlainText(429, "", map[string]string{"Retry-After": "120"}), 2, false},
+		"rejected credentials":           {fleetserver.ConnectError(connect.CodeUnauthenticated, ""), 2, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture(t, fleetserver.Options{})
+			f.server.PutCollectors(1001, func(i int) *collectorv1.Collector { return &collectorv1.Collector{Id: fmt.Sprint(i)} })
+			requests := 0
+			f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: test.failure, Match: func(proto.Message) bool {
+				requests++
+				return requests == test.failedPage
+			}})
+
+			visits, done := 0, make(chan error, 1)
+			go func() { done <- f.ListCollectors(t.Context(), func(client.Collector) { visits++ }) }()
+			for len(done) == 0 {
+				if f.clock.HasWaiters() {
+					f.clock.Step(time.Second)
+				}
+				time.Sleep(time.Millisecond)
+			}
+
+			if !test.isCompleted {
+				g.Expect(<-done).To(HaveOccurred())
+				g.Expect(f.server.Count("ListCollectors")).To(Equal(test.failedPage))
+				return
+			}
+			g.Expect(<-done).To(Succeed())
+			g.Expect(visits).To(Equal(1001))
+			g.Expect(f.server.Count("ListCollectors")).To(Equal(4), "only the failed page is repeated")
+		})
+	}
 }
 
 func TestListFailsIfAPageTokenRepeats(t *testing.T) {
@@ -100,12 +151,6 @@ func TestListFailsIfAPageTokenRepeats(t *testing.T) {
 			g.Expect(asFault(t, err).Kind).To(Equal(fault.Retry))
 		})
 	}
-}
-
-func closedChannel() chan struct{} {
-	c := make(chan struct{})
-	close(c)
-	return c
 }
 
 func TestVersion2IsRequestedOnceIfTheStackDoesNotSupportIt(t *testing.T) {

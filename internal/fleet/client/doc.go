@@ -7,7 +7,7 @@
 // The generated Connect clients are not used, because they hide the Retry-After header and support only version 1 of the API. If a stack
 // lacks version 2, the Client uses version 1 until the manager restarts.
 //
-// The Client does not retry, because the work queue does. It pauses instead:
+// The Client retries only the later pages of a list, because the work queue retries everything else. After a failure, it can pause:
 //
 //   - After a 429, or a 503 with Retry-After, all requests pause for the time in Retry-After, or else for about 10 seconds.
 //   - After resource_exhausted without Retry-After when creating a pipeline, only creation pauses, because the cause can be the stack's
