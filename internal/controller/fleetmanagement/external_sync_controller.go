@@ -141,6 +141,9 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	}
 	now, state, hadDuplicates := s.Clock.Now(), s.loadState(o), o.Status.Duplicates > 0
 	state.CorrectTimes(now, schedule.Interval(now))
+	if isListed && state.Records == nil {
+		state.RecordWaiting(s.findWaiting(o, existing, selected))
+	}
 
 	isFetched, recheck := false, time.Duration(0)
 	if state.IsDue(o, now, state.NextFetch(o, schedule, maps.Keys(existing))) {
@@ -386,6 +389,20 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 		}
 	}
 	return current
+}
+
+// findWaiting returns the argument for extsync.State.RecordWaiting.
+func (s *ExternalSyncSyncer) findWaiting(o *fleetmanagementv1alpha1.ExternalAttributeSync,
+	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
+) map[string]time.Time {
+	current, waiting := s.currentAttributes(o, existing, selected), map[string]time.Time{}
+	for id, isSelected := range selected {
+		if isSelected && current[id] == nil {
+			live, _ := s.Collectors.Get(id)
+			waiting[id] = slices.MaxFunc([]time.Time{live.CreatedAt, existing[id].CreationTimestamp.Time}, time.Time.Compare)
+		}
+	}
+	return waiting
 }
 
 // countProgress counts the assigned attributes that the collectors have.

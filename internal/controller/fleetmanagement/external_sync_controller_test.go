@@ -704,3 +704,19 @@ func TestASyncIsReadyOnlyAfterItsAttributesHaveArrived(t *testing.T) {
 		e.Expect(o.Status.RecordsApplied).To(BeEquivalentTo(n))
 	}
 }
+
+func TestANewCollectorGetsItsAttributesAfterARestart(t *testing.T) {
+	e := newExternalSyncTest(t, 1, newSync())
+	e.records = []source.Record{{"host": "edge-0000", "owner": "x"}, {"host": "late", "owner": "y"}}
+	e.reconcile()
+	e.advanceClock(time.Minute)
+	e.restart()
+	e.reconcile()
+	e.Expect(e.fetches).To(Equal(1), "a restart alone causes no fetch")
+
+	e.addCollector("late")
+	e.listCollectors()
+	e.reconcile()
+	e.Expect(e.config.Attributes.Assigned(newSync().UID)).To(HaveKeyWithValue("late", map[string]string{"team": "y"}))
+	e.Expect(e.fetches).To(Equal(2))
+}

@@ -16,6 +16,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -53,6 +54,10 @@ type State struct {
 	// attributes in Records have been assigned to collectors.
 	Records *Records
 	Applied bool
+	// unlisted holds the collectors for which the last fetch before a restart had no record. hasNewCollector is true if another collector
+	// lacks attributes. Both matter only while Records is nil.
+	unlisted        sets.Set[string]
+	hasNewCollector bool
 	// OwnedKeysTime is when status.ownedKeys was last updated.
 	OwnedKeysTime time.Time
 
@@ -146,6 +151,21 @@ func (s *State) isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync)
 	return stalled != nil && (stalled.ObservedGeneration != sync.Generation || wrongToken != "" && !strings.Contains(stalled.Message, wrongToken))
 }
 
+// RecordWaiting takes the place of the records that a restart has lost, in deciding whether a new collector needs a fetch. The argument
+// has the selected collectors without attributes from the sync, and the time since which each has both registered and had a Collector.
+func (s *State) RecordWaiting(waiting map[string]time.Time) {
+	// A restart alone must cause no fetch. The collectors that were older than the last fetch would have got their attributes from it.
+	if s.unlisted == nil {
+		s.unlisted = sets.New[string]()
+		for id, since := range waiting {
+			if since.Before(s.LastFetch) {
+				s.unlisted.Insert(id)
+			}
+		}
+	}
+	s.hasNewCollector = !s.unlisted.IsSuperset(sets.KeySet(waiting))
+}
+
 // NextFetch returns the time of the next fetch. The `collectors` iterator yields the IDs of the Collectors in the namespace.
 func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, collectors iter.Seq[string]) time.Time {
 	switch {
@@ -153,7 +173,7 @@ func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, s
 		return time.Time{}
 	case s.Failures > 0:
 		return s.retryAt
-	case s.Records.MissesAny(collectors):
+	case s.Records.MissesAny(collectors), s.hasNewCollector:
 		return s.LastFetch.Add(MinInterval)
 	default:
 		return schedule.Next(s.LastFetch, string(sync.UID))
@@ -179,6 +199,7 @@ func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync,
 	if err == nil {
 		s.Applied = s.Applied && records == s.Records
 		s.LastSuccess, s.Failures, s.Failure, s.Records = s.LastFetch, 0, nil, records
+		s.unlisted, s.hasNewCollector = nil, false
 		return
 	}
 	cause := fault.Of(err, fleetmanagementv1alpha1.ReasonSourceFailed)

@@ -4,7 +4,9 @@
 package extsync
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -43,6 +45,41 @@ func TestOnlySomeSpecChangesTriggerAFetch(t *testing.T) {
 			causesFetch := hashSource(changed) != hashSource(base())
 			g.Expect(causesFetch).To(Equal(test.fetch))
 			g.Expect(hashSource(changed)).To(Equal(hashSource(*changed.DeepCopy())))
+		})
+	}
+}
+
+func TestOnlyANewCollectorCausesAFetchAfterARestart(t *testing.T) {
+	type waiting = map[string]time.Time
+	lastFetch := time.Date(2030, time.January, 1, 12, 0, 0, 0, time.UTC)
+	before, after := lastFetch.Add(-time.Minute), lastFetch.Add(time.Minute)
+	schedule, err := ParseSchedule("24h", "")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+
+	for name, test := range map[string]struct {
+		atRestart, later waiting
+		fetches          bool
+	}{
+		"all collectors have their attributes":    {nil, nil, false},
+		"an old collector has no record":          {waiting{"old": before}, waiting{"old": before}, false},
+		"a collector arrived during the restart":  {waiting{"new": after}, waiting{"new": after}, true},
+		"it arrived in the second of the fetch":   {waiting{"new": lastFetch}, waiting{"new": lastFetch}, true},
+		"a collector arrives after the restart":   {waiting{"old": before}, waiting{"old": before, "new": after}, true},
+		"an old collector begins to be selected":  {nil, waiting{"old": before}, true},
+		"the new collector has disappeared again": {waiting{"new": after}, nil, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, sync, state := NewWithT(t), &fleetmanagementv1alpha1.ExternalAttributeSync{}, &State{LastFetch: lastFetch}
+			isEarly := func() bool {
+				return state.NextFetch(sync, schedule, slices.Values([]string{})).Equal(state.LastFetch.Add(MinInterval))
+			}
+
+			state.RecordWaiting(test.atRestart)
+			state.RecordWaiting(test.later)
+			g.Expect(isEarly()).To(Equal(test.fetches))
+
+			state.RecordFetch(sync, schedule, after, &Records{}, nil)
+			g.Expect(isEarly()).To(BeFalse(), "one fetch is enough")
 		})
 	}
 }
