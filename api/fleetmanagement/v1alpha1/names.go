@@ -19,9 +19,9 @@ const (
 	AnnotationImportMode = "fleetmanagement.grafana.com/import-mode"
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
-	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts. To manage a different pipeline,
-	// change both this annotation and spec.name. Candor then deletes the previous pipeline only if Candor had created it. If a new
-	// Pipeline differs from the pipeline, Candor overwrites the pipeline only if spec.driftPolicy is Correct.
+	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts. It adopts only a pipeline that
+	// has the name in spec.name. To manage a different pipeline, change both. Candor then deletes the previous pipeline only if Candor had
+	// created it. If a new Pipeline differs from the pipeline, Candor overwrites the pipeline only if spec.driftPolicy is Correct.
 	AnnotationPipelineID = "fleetmanagement.grafana.com/fleet-pipeline-id"
 	// AnnotationExportedVersion identifies the read-only copy from which a manifest was exported. It has the copy's status.updatedAt, a
 	// slash, and the first two digits of status.syncedHash. A new Pipeline overwrites only that version of the pipeline, and otherwise

@@ -160,8 +160,8 @@ func (in Input) decide() Decision {
 // identifies pipelines by their ownership metadata. Pipelines created by rknightion/fleet-management-operator lack this
 // metadata, so they are identified by status.id instead.
 //
-// AnnotationPipelineID can select a live pipeline to adopt. If in.Pipeline already manages a different pipeline, the annotation takes
-// effect only if the selected pipeline is named in.Name.
+// AnnotationPipelineID selects a live pipeline to adopt only if that pipeline is named in.Name, because users copy a manifest with its
+// annotations to start a new pipeline.
 //
 // The result never contains a pipeline that Grafana manages.
 func Managed(in Input) []fleetclient.Pipeline {
@@ -170,8 +170,7 @@ func Managed(in Input) []fleetclient.Pipeline {
 	if live, exists := in.Live.Get(id); exists && !in.isOwned(live) {
 		managed = append(managed, live)
 	}
-	if live, exists := in.Live.Get(imported); exists && imported != id && !in.isOwned(live) &&
-		(len(managed) == 0 || live.Name == in.Name) && in.ManagerOf(live) == "" {
+	if live, exists := in.Live.Get(imported); exists && imported != id && !in.isOwned(live) && live.Name == in.Name && in.ManagerOf(live) == "" {
 		managed = append(managed, live)
 	}
 	managed = slices.DeleteFunc(managed, IsGrafanaManaged)
@@ -194,11 +193,20 @@ func ShouldOrphan(in Input, live fleetclient.Pipeline) bool {
 	switch {
 	case IsMirror(in.Pipeline), CheckAnnotation(in.Pipeline, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...) != nil:
 		return true
+	case in.mayBeCopied(live):
+		return true
 	case in.Pipeline.Spec.DeletionPolicy != "":
 		return in.Pipeline.Spec.DeletionPolicy == fleetmanagementv1alpha1.DeletionOrphan
 	default:
 		return in.existedBefore(live)
 	}
+}
+
+// mayBeCopied reports whether only an annotation has ever linked in.Pipeline to a live pipeline with another name. Earlier versions stored
+// such a pipeline's ID in the status.
+func (in Input) mayBeCopied(live fleetclient.Pipeline) bool {
+	isAnnotated := live.ID == in.Pipeline.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID]
+	return isAnnotated && in.Pipeline.Status.Inherited && live.Name != in.Name
 }
 
 // resolveName handles a name collision with a live pipeline that in.Pipeline does not manage.

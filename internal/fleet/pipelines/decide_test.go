@@ -375,7 +375,7 @@ func TestAnotherToolsPipelineIsAdoptedOnlyOnRequest(t *testing.T) {
 		"with an earlier version's IfUnmanaged": {newInput(fakeLive{terraform}, withAdoptionPolicy("IfUnmanaged"), storedByDefault), false},
 		"with IfUnmanaged":                      {newInput(fakeLive{terraform}, withAdoptionPolicy("IfUnmanaged")), true},
 		"with the same source":                  {newInput(fakeLive{terraform}, withSource("Terraform", "default")), true},
-		"selected by ID":                        {newInput(fakeLive{livePipeline("7", "old", fromSource("Terraform"))}, withPipelineID("7"), withDriftPolicy("Correct")), true},
+		"selected by ID":                        {newInput(fakeLive{livePipeline("7", "metrics", fromSource("Terraform"), changeContents)}, withPipelineID("7"), withDriftPolicy("Correct")), true},
 	} {
 		g, d := NewWithT(t), Decide(test.in)
 		g.Expect(d.Message).To(ContainSubstring("Terraform"), name)
@@ -462,4 +462,17 @@ func TestTheSourceInTheSpecReplacesThatOfAnAdoptedPipeline(t *testing.T) {
 func TestASourceWithoutATypeIsCalledAnotherTool(t *testing.T) {
 	d := Decide(newInput(fakeLive{livePipeline("7", "metrics", fromSource("Unspecified"))}))
 	NewWithT(t).Expect(d.Message).To(HavePrefix("Another tool"))
+}
+
+func TestACopiedAnnotationSelectsNoPipelineWithAnotherName(t *testing.T) {
+	g, original := NewWithT(t), livePipeline("7", "original")
+	in := newInput(fakeLive{original}, withPipelineID("7"), withDriftPolicy("Correct"))
+	in.Pipeline.Spec.DeletionPolicy = fleetmanagementv1alpha1.DeletionDelete
+	g.Expect(Decide(in).Action).To(Equal(Create))
+	g.Expect(Managed(in)).To(BeEmpty(), "deleting the Pipeline would delete every managed pipeline")
+
+	withAppliedSpec("7")(&in)
+	g.Expect(ShouldOrphan(in, original)).To(BeFalse(), "a pipeline that has matched the spec, and was renamed later")
+	in.Pipeline.Status.Inherited = true
+	g.Expect(ShouldOrphan(in, original)).To(BeTrue(), "the status that an earlier version has stored for a copy")
 }

@@ -71,6 +71,21 @@ var _ = Describe("The ownership of a pipeline", Label("scenario"), func() {
 		Expect(env.remoteContents(id)()).To(Equal(contents))
 	})
 
+	It("survives a Pipeline with another name and a copy of its ID", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		id := env.addRemotePipeline("original")
+		env.startManager(ctx)
+		env.createSyncedPipelines(ctx, env.newPipeline("copy", withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id),
+			func(p *fleetmanagementv1alpha1.Pipeline) {
+				p.Spec.DeletionPolicy = fleetmanagementv1alpha1.DeletionDelete
+			}))
+		Expect(env.remotePipelineNames()).To(ConsistOf("original", "copy"))
+
+		env.deletePipelines(ctx, "copy")
+		eventually(env, env.isPipelineDeleted(ctx, "copy")).Should(BeTrue())
+		Expect(env.remotePipelineNames()).To(ConsistOf("original"))
+	})
+
 	It("is not required for a Pipeline to be ready if another cluster applies the same spec", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("one", setOwner("other-cluster", "team-z", "web"))
