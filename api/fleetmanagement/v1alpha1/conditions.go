@@ -91,7 +91,8 @@ const (
 // Reasons for the Drifted condition of a Pipeline. RemoteDeleted and Contended are also reasons for Ready and Synced.
 const (
 	// ReasonRemoteModified means that another client changed the pipeline in Fleet Management, and the drift policy prevents Candor from
-	// reverting the change. Applied is false with this reason if the change affects the collectors.
+	// reverting the change. Applied is false with this reason if the change affects the collectors. Ready and Synced are false with this
+	// reason if the pipeline has not matched the spec since a migration or an adoption.
 	ReasonRemoteModified = "RemoteModified"
 	// ReasonRemoteDeleted means that another client deleted the pipeline in Fleet Management, and the drift policy prevents Candor from
 	// recreating it.

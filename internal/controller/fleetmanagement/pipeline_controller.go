@@ -301,6 +301,10 @@ func (s *PipelineSyncer) recordDecision(p *fleetmanagementv1alpha1.Pipeline, dec
 		p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desiredPipeline(p)), decision.Adopted
 		p.Status.Inherited = decision.IsInherited
 		recordPipeline(&p.Status, *decision.Live)
+		if decision.IsInherited { // updateDrifted has recorded the event
+			result.Status, result.Silent = metav1.ConditionFalse, true
+			return result
+		}
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}
 	}
 	return result
@@ -535,7 +539,7 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
 	want, elsewhere := s.desiredPipeline(p), p.Status.ManagedElsewhere
 	switch {
-	case p.Status.SyncedHash != pipelines.Hash(want):
+	case p.Status.SyncedHash != pipelines.Hash(want), p.Status.Inherited: // Candor has not sent this spec
 	case elsewhere != nil && elsewhere.MismatchTime == nil:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonManagedElsewhere, Message: pipelines.DescribeElsewhere(elsewhere, want.Name), Silent: true}
 	case elsewhere == nil && exists:
@@ -546,10 +550,6 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 }
 
 func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
-	if p.Status.Inherited {
-		return "Candor manages pipeline " + p.Status.ID + ", and has not overwritten it with the spec."
-	}
-
 	message := "The spec was applied to pipeline " + p.Status.ID + "."
 	if warning := pipelines.Warning(pipelines.Desired(p, p.Status.SyncedName)); warning != "" {
 		message += " Warning: " + warning + "."

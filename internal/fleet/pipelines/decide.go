@@ -265,7 +265,7 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 
 	// Only the spec can permit the loss of an edit that no operator would have reverted when it was made.
 	d.IsInherited = in.isInherited(want, d.Live) && in.Pipeline.Spec.DriftPolicy != fleetmanagementv1alpha1.DriftCorrect
-	if d.IsInherited && policy == fleetmanagementv1alpha1.DriftCorrect {
+	if d.IsInherited { // Ignore would hide that the spec was never sent
 		policy = fleetmanagementv1alpha1.DriftWarn
 	}
 
@@ -278,9 +278,9 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	case d.Live == nil:
 		d.Action, d.Reason = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted
 		d.Message = fmt.Sprintf("Another client deleted pipeline %q. Delete the Pipeline, or set spec.driftPolicy to Correct to recreate the pipeline.", want.Name)
-	case policy == fleetmanagementv1alpha1.DriftWarn && d.IsInherited:
+	case d.IsInherited:
 		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
-		d.Message = fmt.Sprintf("The pipeline has not matched the spec since Candor began to manage it (differences: %s). "+
+		d.Message = fmt.Sprintf("The spec was not sent, because the pipeline has differed from it since Candor began to manage it (differences: %s). "+
 			"Copy the differences from Grafana to the spec, or set spec.driftPolicy to Correct to overwrite them.", strings.Join(fields, ", "))
 	case policy == fleetmanagementv1alpha1.DriftWarn:
 		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified

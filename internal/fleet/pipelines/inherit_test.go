@@ -49,7 +49,7 @@ func TestAnInheritedDifferenceIsOverwrittenOnlyOnRequest(t *testing.T) {
 		"the same, with a source":           {edited, changes{withSource("Git", "default"), asFormerMirror}, None, "RemoteModified"},
 		"an edit before an adoption by ID":  {edited, changes{withPipelineID("1"), withAdoptionPolicy("IfUnmanaged")}, None, "RemoteModified"},
 		"the flag is Correct":               {edited, changes{migrated, withDefault("Correct")}, None, "RemoteModified"},
-		"the flag is Ignore":                {edited, changes{migrated, withDefault("Ignore")}, None, ""},
+		"the flag is Ignore":                {edited, changes{migrated, withDefault("Ignore")}, None, "RemoteModified"},
 		"a field that is not sent changes":  {edited, changes{migrated, editDeletionPolicy}, None, "RemoteModified"},
 		"the spec sets Warn":                {edited, changes{migrated, withDriftPolicy("Warn")}, None, "RemoteModified"},
 		"the spec sets Correct":             {edited, changes{migrated, withDriftPolicy("Correct")}, Update, "DriftCorrected"},

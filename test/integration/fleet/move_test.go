@@ -58,6 +58,14 @@ var _ = Describe("An exported manifest", func() {
 		Expect(env.writes().Since(writes)).To(BeEmpty())
 		Expect(env.fleet.Pipeline("untouched").GetContents()).To(ContainSubstring("git"))
 		Expect(env.fleet.Pipeline("edited").GetContents()).To(ContainSubstring("hotfix"))
+		Expect(env.pipelineReady(ctx, "untouched")()).To(Equal("True/Synced"))
+		Expect(env.pipelineReady(ctx, "edited")()).To(Equal("False/RemoteModified"), "its manifest was not sent")
+
+		env.patchPipeline(ctx, "edited", `{"spec": {"paused": true}}`)
+		eventually(env, env.pipelineReady(ctx, "edited")).Should(Equal("False/Paused"))
+		env.patchPipeline(ctx, "edited", `{"spec": {"paused": false, "driftPolicy": "Correct"}}`)
+		eventually(env, env.pipelineReady(ctx, "edited")).Should(Equal("True/Synced"))
+		Expect(env.fleet.Pipeline("edited").GetContents()).To(ContainSubstring("git"))
 	})
 })
 
