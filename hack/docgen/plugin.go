@@ -26,6 +26,9 @@ func pluginPage() (string, error) {
 	page.WriteString("\n## Output and selection\n" + describeCommand(root))
 	for _, cmd := range root.Commands() {
 		fmt.Fprintf(&page, "\n## %s\n\n```text\n%s\n```\n%s", cmd.Name(), cmd.UseLine(), describeCommand(cmd))
+		for _, child := range cmd.Commands() {
+			fmt.Fprintf(&page, "\n### %s %s\n\n```text\n%s\n```\n%s", cmd.Name(), child.Name(), child.UseLine(), describeCommand(child))
+		}
 	}
 	return page.String(), nil
 }

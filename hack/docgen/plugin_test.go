@@ -4,6 +4,7 @@
 package main
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,7 +16,11 @@ import (
 // Examples are exempt, so that users can copy each as one line.
 func TestPluginHelpFitsATerminal(t *testing.T) {
 	root := plugin.NewCommand("")
-	for _, cmd := range append(root.Commands(), root) {
+	commands := append(slices.Clone(root.Commands()), root)
+	for _, cmd := range root.Commands() {
+		commands = append(commands, cmd.Commands()...)
+	}
+	for _, cmd := range commands {
 		_, flags, hasFlags := strings.Cut(cmd.UsageString(), "Flags:\n")
 		NewWithT(t).Expect(hasFlags).To(BeTrue(), cmd.Name())
 		for line := range strings.SplitSeq(cmd.Long+"\n"+flags, "\n") {

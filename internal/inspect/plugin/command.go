@@ -93,7 +93,7 @@ one piece. In a pipe or with -o wide, each row is one complete line.`,
 	addGroup(root, "Find problems:", o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newCoverageCommand())
 	addGroup(root, "Fix problems:", o.newUpdatesCommand(), o.newFixCommand(), o.newImagesCommand())
 	addGroup(root, "Accept risks:", o.newSuppressCommand(), o.newSuppressionsCommand(), o.newImportCommand())
-	addGroup(root, "Browse and export:", o.newUICommand(), o.newExportCommand())
+	addGroup(root, "Browse and export:", o.newUICommand(), o.newExportCommand(), o.newFleetCommand())
 	root.AddCommand(o.newVersionCommand(version))
 	o.addOwnerFlags(root)
 	_ = root.RegisterFlagCompletionFunc("context", o.completeContext)

@@ -10,7 +10,7 @@
 //
 //	about a scope   top, new, images, updates, cve, coverage and suppressions are questions, which answer.go runs
 //	about a target  why, fix, suppress, and suppressions with an argument look up their Findings in target.go and target_lookup.go
-//	other           check, export, import, preview, ui and version
+//	other           check, export, fleet, import, preview, ui and version
 //
 // A file such as fix_failures.go or cve_installed.go has one part of its command. These files serve all commands:
 //

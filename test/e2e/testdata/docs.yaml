@@ -116,7 +116,7 @@ cleanup: |
   make undeploy
   kubectl delete -f crds
   kubectl delete --ignore-not-found clusterrolebinding candor-metrics candor-metrics-test
-  kubectl delete --ignore-not-found namespace team-a team-b falco fleet imported export pipelines payments
+  kubectl delete --ignore-not-found namespace team-a team-b falco fleet imported pipelines payments
 
 # The pages run in this order on the same installation. Each page is one Bash script.
 #
@@ -331,7 +331,7 @@ pages:
 
 - files: docs/guides/fleet/move-to-git.md
   before:
-    mkdir -p collectors: | # the fake's collectors have no remote attributes to export
+    kubectl candor fleet export: | # the fake's collectors have no remote attributes to export
       kubectl get fmcol -n imported -o name | xargs -n 1 kubectl patch -n imported --type=merge -p '{"spec": {"remoteAttributes": {"rack": "7"}}}'
   after: |
     kubectl get fmp -n pipelines -o json | jq -e '[.items[].spec.deletionPolicy] | unique == ["Delete"]'

@@ -4,6 +4,7 @@
 package fleet_test
 
 import (
+	"maps"
 	"time"
 
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
@@ -11,9 +12,13 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/fleet/gitexport"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
 )
 
@@ -135,5 +140,63 @@ var _ = Describe("An inventory that replaces an attribute", func() {
 		patch(ctx, p, `{"metadata": {"annotations": {"fleetmanagement.grafana.com/approve-removal": "`+token+`"}}}`)
 		eventually(env, env.remoteAttributes("edge-1")).Should(Equal(map[string]string{"team": "new"}))
 		eventually(env, env.policyStatus(ctx, "old")).Should(Equal(noMatch))
+	})
+})
+
+var _ = Describe("An export", func() {
+	It("changes nothing in Fleet Management until it is finished", Label("scenario"), func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.enableControllers("pipeline", "collector", "pipeline-discovery", "collector-discovery")
+		id := env.addRemotePipeline("node_logs")
+		original := env.remoteContents(id)()
+		remote := map[string]string{"rack": "7", "site": "東京 #1"}
+		env.addRemoteCollector("Edge.1", nil, maps.Clone(remote))
+
+		stack := metav1.ObjectMeta{Namespace: env.namespace, Name: "stack"}
+		env.create(ctx, &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: stack}, &fleetmanagementv1alpha1.CollectorDiscovery{ObjectMeta: stack})
+		env.startManager(ctx)
+
+		var export *gitexport.Export
+		options := gitexport.Options{PipelineNamespace: env.createOtherNamespace(ctx)}
+		eventually(env, func() (err error) {
+			imported := gitexport.NewImport(env.namespace)
+			for _, list := range []client.ObjectList{
+				&fleetmanagementv1alpha1.PipelineList{}, &fleetmanagementv1alpha1.CollectorList{},
+				&fleetmanagementv1alpha1.PipelineDiscoveryList{}, &fleetmanagementv1alpha1.CollectorDiscoveryList{},
+			} {
+				Expect(cluster.Client.List(ctx, list, client.InNamespace(env.namespace))).To(Succeed())
+				Expect(meta.EachListItem(list, func(o runtime.Object) error { imported.Add(o.(client.Object)); return nil })).To(Succeed())
+			}
+			export, err = imported.Export(options)
+			return err
+		}).Should(Succeed())
+		Expect(export).To(And(HaveField("Pipelines", 1), HaveField("Collectors", 1)))
+
+		apply := func(manifest []byte) client.Object {
+			o := &unstructured.Unstructured{}
+			Expect(yaml.Unmarshal(manifest, o)).To(Succeed())
+			Expect(cluster.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("git"), client.ForceOwnership)).To(Succeed())
+			eventually(env, func() any {
+				Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(o), o)).To(Succeed())
+				conditions, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
+				return conditions
+			}).Should(ContainElement(And(
+				HaveKeyWithValue("type", "Ready"), HaveKeyWithValue("status", "True"), HaveKeyWithValue("observedGeneration", o.GetGeneration()))))
+			return o
+		}
+		manifests := export.Files[:2]
+		for _, file := range manifests {
+			apply(file.Data)
+		}
+		Expect(env.remoteContents(id)()).To(Equal(original))
+		Expect(env.remoteAttributes("Edge.1")()).To(Equal(remote))
+
+		for _, file := range manifests {
+			finished, err := gitexport.Finish(file.Data)
+			Expect(err).NotTo(HaveOccurred())
+			Expect(cluster.Client.Delete(ctx, apply(finished))).To(Succeed())
+		}
+		eventually(env, env.remotePipelineNames).Should(BeEmpty())
+		eventually(env, env.remoteAttributes("Edge.1")).Should(BeEmpty())
 	})
 })
