@@ -40,6 +40,12 @@ func (d *document) addData(line, text string) {
 	if looksSecret(text) {
 		d.SecretLines = append(d.SecretLines, d.lines)
 	}
+
+	// Kustomize reads its own JSON as YAML, where a merge key and the control characters that JSON does not escape are special.
+	isUnescaped := func(r rune) bool { return r > '~' && needsEscape(r) && !strings.ContainsRune("\u2028\u2029\ufeff", r) }
+	if strings.ContainsFunc(text, isUnescaped) || strings.HasPrefix(strings.TrimSpace(line), "'<<':") {
+		d.DefeatsKustomize = true
+	}
 }
 
 func (d *document) addField(indent, key, value string) {
@@ -76,6 +82,9 @@ func (d *document) addText(indent, key, text string) {
 }
 
 func fitsBlock(text string) bool {
+	if strings.HasPrefix(text, "\t") { // Kustomize cannot read such a block after it has rewritten it
+		return false
+	}
 	return !strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && r != '\t' && needsEscape(r) })
 }
 

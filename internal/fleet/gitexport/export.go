@@ -53,6 +53,8 @@ type File struct {
 	Data []byte
 	// SecretLines has the numbers of the lines that look like a password or token, starting at 1.
 	SecretLines []int
+	// DefeatsKustomize is true if the file has a text that Kustomize changes or rejects, however it is quoted.
+	DefeatsKustomize bool
 	// Source is set if another tool manages the pipeline.
 	Source *fleetmanagementv1alpha1.ObservedSource
 }

@@ -17,6 +17,8 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -174,6 +176,28 @@ func decode[T any](t *testing.T, data []byte) *T {
 	return &manifest
 }
 
+// expectSameWithKustomize checks that Flux, Argo CD and "kubectl apply -k" read the same specs as "kubectl apply -f" does, unless the
+// export warns.
+func expectSameWithKustomize(t *testing.T, files []File) {
+	t.Helper()
+	g, directory := NewWithT(t), filesys.MakeFsInMemory()
+	for _, file := range files {
+		g.Expect(directory.WriteFile("/"+file.Path, file.Data)).To(Succeed())
+	}
+
+	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(directory, "/")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(built.Resources()).To(HaveLen(len(files) - 1))
+	for n, resource := range built.Resources() {
+		if files[n].DefeatsKustomize {
+			continue
+		}
+		data, err := resource.AsYAML()
+		g.Expect(err).NotTo(HaveOccurred(), "%s", files[n].Data)
+		g.Expect(decode[map[string]any](t, data)).To(Equal(decode[map[string]any](t, files[n].Data)), "%s", files[n].Data)
+	}
+}
+
 func TestExportedPipelinesAreAdoptedWithoutAChange(t *testing.T) {
 	g, samples := NewWithT(t), readConfigurations(t)
 	for seed := range slow.Seeds(40) {
@@ -207,6 +231,7 @@ func TestExportedPipelinesAreAdoptedWithoutAChange(t *testing.T) {
 				HaveField("Contents", p.Spec.Contents), HaveField("DeletionPolicy", fleetmanagementv1alpha1.DeletionDelete)))
 		}
 		g.Expect([]int{paths.Len(), names.Len()}).To(HaveEach(len(live)), "seed %d", seed)
+		expectSameWithKustomize(t, files)
 	}
 }
 
@@ -219,7 +244,10 @@ func TestExportedAttributesAreAppliedWithoutAChange(t *testing.T) {
 		}
 		imported := newCollector("id"+randomText(random, awkward, 3), remote)
 
-		file := exportAll(t, options, imported).Files[0]
+		files := exportAll(t, options, imported).Files
+		expectSameWithKustomize(t, files)
+
+		file := files[0]
 		c := decode[fleetmanagementv1alpha1.Collector](t, file.Data)
 		g.Expect([]string{c.Namespace, c.Name, c.Spec.ID}).To(Equal([]string{imported.Namespace, imported.Name, imported.Spec.ID}))
 		g.Expect(c.Spec.RemoteAttributes).To(Equal(remote), "seed %d: %s", seed, file.Data)
@@ -263,6 +291,7 @@ func TestManifestsAreEasyToRead(t *testing.T) {
 	for _, file := range exportAll(t, Options{PipelineNamespace: "git", IgnoresNameScope: true}, newCopy(logs), newCopy(windows), edge).Files {
 		g, lines := NewWithT(t), strings.Split(string(file.Data), "\n")
 		g.Expect(string(file.Data)).To(golden.Message(t, file.Path))
+		g.Expect(file.DefeatsKustomize).To(BeFalse())
 		if file.Path != KustomizationFile {
 			g.Expect(file.SecretLines).To(HaveLen(1))
 			g.Expect(lines[file.SecretLines[0]-1]).To(MatchRegexp("password|token"))

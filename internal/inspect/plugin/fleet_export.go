@@ -174,15 +174,18 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 }
 
 func describeFleetWarnings(directory string, export *gitexport.Export) []string {
-	var tools, secrets []string
+	var tools, characters, secrets []string
 	for _, file := range export.Files {
 		path := filepath.Join(directory, file.Path)
 		if file.Source != nil {
 			tools = append(tools, fmt.Sprintf("%s is managed by another tool (%s). Stop that tool, or delete the file.", path, file.Source.Type))
 		}
+		if file.DefeatsKustomize {
+			characters = append(characters, fmt.Sprintf("%s has a control character or the key <<, which Kustomize would change. Remove it.", path))
+		}
 		for _, line := range file.SecretLines {
 			secrets = append(secrets, fmt.Sprintf("%s:%d looks like a password or token. Replace it before you commit.", path, line))
 		}
 	}
-	return slices.Concat(export.Gaps, tools, secrets)
+	return slices.Concat(export.Gaps, tools, characters, secrets)
 }
