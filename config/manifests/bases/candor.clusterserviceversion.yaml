@@ -1468,8 +1468,8 @@ spec:
       - description: |-
           driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
           change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
-          --pipeline-drift-policy, which defaults to Correct. That default does not revert a difference that is older than a migration or an
-          adoption, but reports it as with Warn.
+          --pipeline-drift-policy, which defaults to Correct. If a difference is older than a migration or an adoption, only Correct in this
+          field reverts it. Otherwise, Candor reports it as with Warn, and the Pipeline is not ready.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
