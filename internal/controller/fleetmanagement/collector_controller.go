@@ -164,10 +164,8 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 
-	if len(plan.Owners) == 0 {
-		if err := lifecycle.RemoveFinalizer(ctx, s.Client, c, fleetmanagementv1alpha1.CollectorFinalizer); err != nil {
-			return lifecycle.SyncResult{}, err
-		}
+	if err := s.updateFinalizer(ctx, c, live, plan.Owners); err != nil {
+		return lifecycle.SyncResult{}, err
 	}
 	effective := effectiveAttributes(live, plan, desired, rejected)
 	changed := attributes.ChangedKeys(c.Status.EffectiveRemoteAttributes, effective)
@@ -209,6 +207,21 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", wording.Join(plan.Conflicts))
 	}
 	return result, nil
+}
+
+// updateFinalizer is for a Collector whose attributes need no change. Its deletion can still change them, even if Candor has never sent a
+// request, because releasePolicy Remove also deletes a value that the collector already had.
+func (s *CollectorSyncer) updateFinalizer(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector,
+	owners []fleetmanagementv1alpha1.AttributeOwner,
+) error {
+	switch {
+	case len(owners) == 0:
+		return lifecycle.RemoveFinalizer(ctx, s.Client, c, fleetmanagementv1alpha1.CollectorFinalizer)
+	case c.Spec.ReleasePolicy == fleetmanagementv1alpha1.ReleaseRemove:
+		return lifecycle.EnsureFinalizer(ctx, s.Client, c, fleetmanagementv1alpha1.CollectorFinalizer)
+	default:
+		return nil
+	}
 }
 
 // setDrifted sets or removes the condition that reports an inherited difference in the name or in spec.enabled.
