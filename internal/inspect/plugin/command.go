@@ -77,7 +77,8 @@ On a terminal, tables wrap and omit columns to fit, but keep IDs and versions in
 one piece. In a pipe or with -o wide, each row is one complete line.`,
 	}
 	root.SetHelpTemplate(fmt.Sprintf("{{if .HasParent}}%s{{else}}%s{{end}}", root.HelpTemplate(), rootHelp))
-	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
+	fitColumns := strings.NewReplacer(".FlagUsages ", ".FlagUsagesWrapped 80 ", "more information about", "details about")
+	root.SetUsageTemplate(fitColumns.Replace(root.UsageTemplate()))
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
 	o := &options{
 		config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides), rules: rules, overrides: overrides,
