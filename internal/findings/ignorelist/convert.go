@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -101,6 +102,8 @@ func findProblem(rule Rule, images []string) string {
 		return "the ID must be one word of up to 64 letters, digits and the characters . : / + - _"
 	case len(rule.Packages) > maxItems || slices.ContainsFunc(rule.Packages, func(p string) bool { return len(p) > maxPackageBytes }):
 		return fmt.Sprintf("a Suppression can list up to %d packages of up to %d bytes", maxItems, maxPackageBytes)
+	case slices.ContainsFunc(rule.Packages, func(p string) bool { return !utf8.ValidString(p) }):
+		return "a package's name and version must be UTF-8 text"
 	case rule.ID == "" && len(rule.Packages) == 0 && len(images) == 0:
 		return "a Suppression needs a vulnerability, a package or an image; use --image-repository, or set ignoreUnfixed in the policy"
 	case rule.IsCheck && len(images) > 0:

@@ -133,7 +133,8 @@ func parseTrivyRule(section string, node yaml.Node, rule *Rule) error {
 	if expiry != "" {
 		// Decode the value as if it had no quotes, so that all of YAML's date formats are accepted.
 		var at time.Time
-		if (&yaml.Node{Kind: yaml.ScalarNode, Value: strings.TrimSpace(expiry)}).Decode(&at) != nil || at.IsZero() {
+		err := (&yaml.Node{Kind: yaml.ScalarNode, Value: strings.TrimSpace(expiry)}).Decode(&at)
+		if year := at.UTC().Year(); err != nil || at.IsZero() || year < 0 || year > 9999 { // a resource stores four digits, in UTC
 			return fmt.Errorf("expired_at is %.40q, but must have the form YYYY-MM-DD", expiry)
 		}
 		rule.ExpiresAt = at.UTC()

@@ -10,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/package-url/packageurl-go"
 
@@ -133,7 +134,9 @@ func parsePURL(item identified) (packageurl.PackageURL, error) {
 		text = cmp.Or(strings.TrimSpace(item.Identifiers.PURL), text)
 	}
 	purl, err := packageurl.FromString(text)
-	if err != nil || len(text) > maxValueBytes {
+	// An escape such as %ff yields a byte that JSON replaces, so the stored statement would never equal the parsed one.
+	isText := utf8.ValidString(fmt.Sprintln(purl.Namespace, purl.Name, purl.Version, purl.Qualifiers.Map()))
+	if err != nil || !isText || len(text) > maxValueBytes {
 		return purl, fmt.Errorf("%.80q is not a package URL", text)
 	}
 	return purl, nil

@@ -83,7 +83,7 @@ func parseVersion(tag string) (version, bool) {
 	if match == nil {
 		match = buildTag.FindStringSubmatch(tag)
 	}
-	if match == nil {
+	if match == nil || strings.Contains(tag, "#") { // no valid tag has that character, which would pass for a counter below
 		return version{}, false
 	}
 	if startsWithCommit := commitHash.MatchString("-" + match[1]); startsWithCommit { // as in master-b6eac6c3-20260820.0955
