@@ -64,6 +64,8 @@ func isContradicted(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) 
 type TagCheck struct {
 	// HasMoved is true if a tag refers to another image than the scanned one, or to none.
 	HasMoved bool
+	// Age is that of the oldest response, which another ImageUpdate may have received.
+	Age time.Duration
 	// Err is set if the registry could not be read.
 	Err error
 }
@@ -71,7 +73,8 @@ type TagCheck struct {
 // NewReadiness returns the value for u's status.readiness after a check of c's tags.
 func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, check TagCheck, now time.Time) *candorv1alpha1.Readiness {
 	stored := u.Status.Readiness
-	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(now), CandidateHash: hashCandidate(c)}
+	checked := now.Add(-check.Age)
+	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(checked), CandidateHash: hashCandidate(c)}
 	scanEnd := c.ScanTime.Add(ScanLifetime)
 
 	switch {
@@ -92,7 +95,7 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 			next.EndTime = stored.EndTime
 		}
 	default:
-		next.EndTime = metav1.NewTime(slices.MinFunc([]time.Time{scanEnd, now.Add(TagCheckLifetime)}, time.Time.Compare))
+		next.EndTime = metav1.NewTime(slices.MinFunc([]time.Time{scanEnd, checked.Add(TagCheckLifetime)}, time.Time.Compare))
 	}
 	return next
 }

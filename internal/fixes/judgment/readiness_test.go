@@ -53,6 +53,7 @@ func TestReadyIsADatedClaim(t *testing.T) {
 		"a scan that has become old":   {[]change{scannedAgo(ScanLifetime), confirmed}, unconfirmed, ready},
 		"an old scan":                  {[]change{scannedAgo(ScanLifetime + time.Hour), confirmed}, unconfirmed, unconfirmed},
 		"a scan without a date":        {[]change{confirmed}, unconfirmed, unconfirmed},
+		"an old shared response":       {[]change{fresh, checked(11*time.Minute, TagCheck{Age: 4 * time.Minute})}, unconfirmed, ready},
 		"a moved tag":                  {[]change{fresh, confirmed, checked(0, TagCheck{HasMoved: true})}, unconfirmed, unconfirmed},
 		"a check of another image":     {[]change{fresh, confirmed, pushedAgain}, unconfirmed, ready},
 		"a brief outage":               {[]change{fresh, confirmed, checked(0, outage)}, ready, ready},

@@ -43,8 +43,10 @@ type Client struct {
 	limiter   *rate.Limiter
 	// pauses maps accounts to the time when their rate limit ends.
 	pauses *lru.LRUExpireCache
-	// paces maps the accounts that a registry has just refused to a *rate.Limiter for their requests.
+	// paces maps the accounts that a registry has just refused to their *pace.
 	paces *lru.LRUExpireCache
+	// slowing makes finding and adding a pace one step.
+	slowing sync.Mutex
 	// paceInterval is the time between two requests of such an account.
 	paceInterval time.Duration
 	lanes        lanes
@@ -55,6 +57,9 @@ type Client struct {
 	searches *sizedcache.Cache[string, *sharedSearch]
 	// joining lets only one of several equal searches begin a sharedSearch.
 	joining sync.Mutex
+	// sightings holds the responses to ConfirmTag.
+	sightings     *sizedcache.Cache[string, sighting]
+	confirmations singleflight.Group
 }
 
 type account struct {
@@ -69,6 +74,7 @@ func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(cod
 		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), paces: lru.NewLRUExpireCacheWithClock(maxPauses, c), paceInterval: paceInterval,
 		tags: sizedcache.New[string, tagList](maxCachedTagBytes), images: sizedcache.New[string, Image](maxCachedImages),
 		searches: sizedcache.New[string, *sharedSearch](maxSharedSearches), lanes: lanes{byKey: map[laneKey]lane{}},
+		sightings: sizedcache.New[string, sighting](maxSightings),
 	}
 }
 

@@ -81,9 +81,6 @@ func (c *Client) Open(ctx context.Context, image candorv1alpha1.Artifact, secret
 
 // Resolve returns a tag's digest, or an empty string if the tag does not exist. It prefers HEAD, which Docker Hub does not count as a pull.
 func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
-	if !validTag.MatchString(tag) { // the library does not escape it, so it could name another repository
-		return "", invalidReference("tag", tag)
-	}
 	if r.search != nil {
 		return r.resolveShared(ctx, tag)
 	}
@@ -91,6 +88,10 @@ func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
 }
 
 func (r *Repository) requestDigest(ctx context.Context, tag string) (string, error) {
+	if !validTag.MatchString(tag) { // the library does not escape it, so it could name another repository
+		return "", invalidReference("tag", tag)
+	}
+
 	descriptor, err := r.puller.Head(ctx, r.name.Tag(tag))
 	if needsGet(err) {
 		var manifest *remote.Descriptor

@@ -61,7 +61,7 @@ func (r *Repository) Join(s Search) time.Time {
 
 // resolveShared remembers neither an error nor a missing tag, because the image may be about to arrive.
 func (r *Repository) resolveShared(ctx context.Context, tag string) (string, error) {
-	digest, err, _ := r.search.requests.Do(tag, func() (any, error) {
+	digest, err, _ := r.search.requests.Do(r.requestKey(tag), func() (any, error) {
 		if digest, isKnown := r.search.digests.Load(tag); isKnown {
 			return digest, nil
 		}

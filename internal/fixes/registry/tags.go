@@ -55,7 +55,7 @@ type tagList struct {
 // share a list for an hour. After an error, the next call continues with the page that failed.
 func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) {
 	c, key := r.client, r.cacheKey()
-	shared, err, _ := c.listings.Do(key, func() (any, error) {
+	shared, err, _ := c.listings.Do(r.requestKey(key), func() (any, error) {
 		list, isCached := c.tags.Get(key)
 		switch {
 		case !isCached || c.clock.Since(list.listed) >= tagsTTL:
@@ -96,6 +96,9 @@ func (r *Repository) MayBeCache() bool {
 func (r *Repository) cacheKey() string {
 	return fmt.Sprintf("%x %s", r.account.credentials, r.name.Name())
 }
+
+// requestKey identifies the concurrent requests that can have one result. An error names the Secret, which may be another namespace's.
+func (r *Repository) requestKey(subject string) string { return r.secret + " " + subject }
 
 // continueList reads the remaining pages, and caches as many as it gets.
 func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, error) {

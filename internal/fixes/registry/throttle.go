@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -32,6 +33,17 @@ const (
 	responseTime = 2 * time.Second
 )
 
+// pace spaces the requests of an account. Many registries limit only pulls, so other requests pass until one of them is refused too.
+type pace struct {
+	limiter   *rate.Limiter
+	coversAll atomic.Bool
+}
+
+// isPull reports whether a request downloads a manifest, which is what registries count as a pull.
+func isPull(request *http.Request) bool {
+	return request.Method == http.MethodGet && strings.Contains(request.URL.Path, "/manifests/")
+}
+
 type accountTransport struct {
 	*Client
 	account account
@@ -43,7 +55,7 @@ type accountTransport struct {
 func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, error) {
 	var requested time.Duration
 	for retries := 0; ; retries++ {
-		if err := t.awaitTurn(request.Context(), requested); err != nil {
+		if err := t.awaitTurn(request, requested); err != nil {
 			return nil, err
 		}
 
@@ -66,7 +78,7 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 			return nil, t.rateLimited(delay)
 		}
 
-		t.slowDown()
+		t.slowDown(request)
 		if hasBody := request.Body != nil && request.Body != http.NoBody; hasBody { // the first attempt has consumed it
 			return nil, t.rateLimited(requested)
 		}
@@ -74,26 +86,40 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 }
 
 // slowDown starts or prolongs the account's slow pace.
-func (t accountTransport) slowDown() {
-	pace, isSlowed := t.paces.Get(t.account)
-	if !isSlowed {
-		limiter := rate.NewLimiter(rate.Every(t.paceInterval), 1)
-		limiter.Allow() // the refused request has had this turn
-		pace = limiter
+func (t accountTransport) slowDown(refused *http.Request) {
+	t.slowing.Lock()
+	defer t.slowing.Unlock()
+
+	p := t.findPace()
+	if p == nil {
+		p = &pace{limiter: rate.NewLimiter(rate.Every(t.paceInterval), 1)}
+		p.limiter.Allow() // the refused request has had this turn
 	}
-	t.paces.Add(t.account, pace, paceDuration)
+	if !isPull(refused) {
+		p.coversAll.Store(true)
+	}
+	t.paces.Add(t.account, p, paceDuration)
+}
+
+// findPace returns nil unless the account was refused recently.
+func (t accountTransport) findPace() *pace {
+	cached, _ := t.paces.Get(t.account)
+	p, _ := cached.(*pace)
+	return p
 }
 
 // awaitTurn waits for the delay that the registry has requested, and for the account's pace. It fails during a pause, if another worker
 // is waiting, and if the wait would use up the caller's time. The caller's next attempt then continues with the cached responses.
-func (t accountTransport) awaitTurn(ctx context.Context, requested time.Duration) error {
+func (t accountTransport) awaitTurn(request *http.Request, requested time.Duration) error {
 	if until, isPaused := t.pauses.Get(t.account); isPaused {
 		return t.rateLimited(until.(time.Time).Sub(t.clock.Now()))
 	}
-	pace, isSlowed := t.paces.Get(t.account)
-	if !isSlowed {
+	p := t.findPace()
+	if isSlowed := p != nil && (p.coversAll.Load() || isPull(request)); !isSlowed {
 		return nil
 	}
+
+	ctx := request.Context()
 	if delay := t.lanes.enter(ctx, t.account.registry, t.clock.Now()); delay > 0 {
 		f := t.rateLimited(0)
 		f.After = delay
@@ -111,7 +137,7 @@ func (t accountTransport) awaitTurn(ctx context.Context, requested time.Duration
 	case <-time.NewTimer(requested).C:
 	case <-waiting.Done():
 	}
-	if err := pace.(*rate.Limiter).Wait(waiting); err != nil {
+	if err := p.limiter.Wait(waiting); err != nil {
 		return cmp.Or[error](ctx.Err(), t.rateLimited(requested))
 	}
 	return nil

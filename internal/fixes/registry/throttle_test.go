@@ -6,6 +6,8 @@ package registry
 import (
 	"context"
 	"net/http"
+	"net/http/httptest"
+	"path"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -69,6 +71,41 @@ func TestALimitPerSecondFailsNoRequest(t *testing.T) {
 			NewWithT(t).Expect(errs).To(HaveEach(Succeed()))
 		})
 	}
+}
+
+func TestALimitOnPullsSlowsOnlyPulls(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, limited, limitsAll := NewWithT(t), perSecond(http.Header{}), false
+		registry := roundTrip(func(r *http.Request) (*http.Response, error) {
+			if limitsAll || r.Method == http.MethodGet && path.Dir(r.URL.Path) == "/v2/web/manifests" {
+				return limited.RoundTrip(r)
+			}
+			return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody}, nil
+		})
+		refusals := 0
+		count := func(code string) {
+			if code == "429" {
+				refusals++
+			}
+		}
+		transport := accountTransport{Client: NewClient(registry, clock.RealClock{}, count), pulls: &atomic.Pointer[pulls]{}}
+		sendTen := func(method, target string) time.Duration {
+			start := time.Now()
+			for range 10 {
+				g.Expect(transport.RoundTrip(httptest.NewRequestWithContext(t.Context(), method, target, nil))).To(HaveHTTPStatus(http.StatusOK))
+			}
+			return time.Since(start)
+		}
+
+		g.Expect(sendTen(http.MethodGet, "/v2/web/manifests/1")).To(BeNumerically("~", 9*paceInterval, time.Millisecond))
+		g.Expect(sendTen(http.MethodHead, "/v2/web/manifests/1") + sendTen(http.MethodGet, "/v2/web/blobs/1")).To(BeZero())
+		g.Expect(refusals).To(Equal(1))
+
+		limitsAll = true
+		sendTen(http.MethodGet, "/v2/web/blobs/1")
+		sendTen(http.MethodHead, "/v2/web/manifests/1")
+		g.Expect(refusals).To(Equal(2), "one more refusal slows all requests")
+	})
 }
 
 func TestOneRefusalCostsSeconds(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"path"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -42,13 +43,13 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 		return nil
 	}
 
-	check := r.checkTags(ctx, p, claimed)
+	check := r.checkTags(ctx, p, claimed, now)
 	if _, isFault := errors.AsType[*fault.Fault](check.Err); check.Err != nil && !isFault {
 		return check.Err
 	}
 
 	u.Status.Readiness = judgment.NewReadiness(u, claimed, check, now)
-	p.recheck = lifecycle.Earliest(p.recheck, judgment.TagCheckInterval)
+	p.recheck = lifecycle.Earliest(p.recheck, judgment.TagCheckInterval-check.Age) // namespaces that share a response stay in step
 
 	if isNews := check.HasMoved && imageupdate.IndexOf(u, claimed) >= 0; isNews && u.Status.RegistryCheck != nil {
 		u.Status.RegistryCheck.NextTime = metav1.NewTime(now).Rfc3339Copy()
@@ -56,28 +57,30 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 	return nil
 }
 
-// checkTags sends one HEAD request for each image of a candidate. Docker Hub does not count those as pulls.
-func (r *Reconciler) checkTags(ctx context.Context, p *progress, c *candorv1alpha1.Candidate) judgment.TagCheck {
+// checkTags sends at most one HEAD request for each image of a candidate. Docker Hub does not count those as pulls.
+func (r *Reconciler) checkTags(ctx context.Context, p *progress, c *candorv1alpha1.Candidate, now time.Time) judgment.TagCheck {
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 
+	var check judgment.TagCheck
 	pinned := ptr.Deref(p.u.Status.RegistryCheck, candorv1alpha1.RegistryCheck{}).PinnedRepositories
 	for _, change := range imageupdate.Changes(p.u.Spec.Image, *c) {
 		if change.To.Tag == "" || slices.Contains(pinned, path.Join(change.To.Registry, change.To.Repository)) {
 			continue
 		}
 
-		var digest string
+		var confirmed time.Time
 		err := r.registries.withRepository(ctx, p.u, change.To, p.settings, func(repository *registry.Repository) (err error) {
-			digest, err = repository.Resolve(ctx, change.To.Tag)
+			confirmed, err = repository.ConfirmTag(ctx, change.To.Tag, change.To.Digest)
 			return err
 		})
 		if err != nil {
 			return judgment.TagCheck{Err: err}
 		}
-		if digest != change.To.Digest {
+		if confirmed.IsZero() {
 			return judgment.TagCheck{HasMoved: true}
 		}
+		check.Age = max(check.Age, now.Sub(confirmed))
 	}
-	return judgment.TagCheck{}
+	return check
 }
