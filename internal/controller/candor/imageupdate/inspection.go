@@ -40,8 +40,20 @@ type inspector struct {
 	clock      clock.PassiveClock
 	// reservedPulls, if set, replaces the percentage that follows from an image's urgency.
 	reservedPulls int
-	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
+	// obstacles maps obstacleKeys to scanObstacles.
 	obstacles *lru.LRUExpireCache
+}
+
+// scanObstacle is the result of a delayed scan until the registry can be tried again.
+type scanObstacle struct {
+	result lifecycle.SyncResult
+	end    time.Time
+}
+
+// resultAt returns a result whose next reconciliation is no later than the obstacle's end.
+func (o scanObstacle) resultAt(now time.Time) lifecycle.SyncResult {
+	o.result.PollAfter = lifecycle.Earliest(blockedRecheck, o.end.Sub(now))
+	return o.result
 }
 
 // obstacleKey changes with the settings for the registry and the retry annotation, and when an image becomes exploited.
@@ -213,15 +225,17 @@ func (in inspector) recordObstacle(u *candorv1alpha1.ImageUpdate, settings *imag
 	if !isFault {
 		return lifecycle.SyncResult{}, err
 	}
-	result := notReady(f.Reason, "Candor has postponed the scan. "+f.Error())
-	result.PollAfter = blockedRecheck
-	in.obstacles.Add(newObstacleKey(u, settings), result, f.After)
-	return result, nil
+
+	now := in.clock.Now()
+	o := scanObstacle{notReady(f.Reason, "Candor has postponed the scan. "+f.Error()), now.Add(f.After)}
+	in.obstacles.Add(newObstacleKey(u, settings), o, f.After)
+	return o.resultAt(now), nil
 }
 
 // findObstacle returns the result of recordObstacle while it stands.
 func (in inspector) findObstacle(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool) {
 	cached, _ := in.obstacles.Get(newObstacleKey(u, settings))
-	result, isDelayed := cached.(lifecycle.SyncResult)
-	return result, isDelayed
+	o, _ := cached.(scanObstacle)
+	now := in.clock.Now()
+	return o.resultAt(now), now.Before(o.end)
 }
