@@ -6,4 +6,4 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
   resourceNames: [validating-webhook-configuration]
-  verbs: [get, update]
+  verbs: [get, update, watch]

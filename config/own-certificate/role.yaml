@@ -7,4 +7,4 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [webhook-own-cert]
-  verbs: [get, update]
+  verbs: [get, update, watch]

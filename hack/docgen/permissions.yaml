@@ -50,8 +50,8 @@ coordination.k8s.io/leases get,update: Acquire, renew and release the leader ele
 /events create,patch: Record which replica became the leader.
 /secrets get: Read the credentials for Git, registries and the sinks of ClusterSignalPolicies.
 batch/jobs create,delete: Request scans of newer images. An admission policy allows only Jobs that cannot start. With OLM, this Role is in admission.yaml.
-/secrets get,update: Store the webhook certificate.
-admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA bundle into the webhook configuration.
+/secrets get,update,watch: Store the webhook certificate.
+admissionregistration.k8s.io/validatingwebhookconfigurations get,update,watch: Inject the CA bundle into the webhook configuration.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.
 metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize clients of the metrics endpoint.
 authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create discoveries, ExternalAttributeSyncs and read-only copies of pipelines.

@@ -46,9 +46,9 @@ func (b *builder) recordPodEvent(kind, reason, message string) {
 	lifecycle.RecordEvent(b.mgr.GetEventRecorder("candor"), pod, kind, reason, message)
 }
 
-// newUncachedClient returns a client that bypasses the cache and so does not need permission to list or watch resources.
-func (b *builder) newUncachedClient() (client.Client, error) {
-	c, err := client.New(b.mgr.GetConfig(), client.Options{HTTPClient: b.mgr.GetHTTPClient(), Scheme: b.mgr.GetScheme(), Mapper: b.mgr.GetRESTMapper()})
+// newUncachedClient returns a client that bypasses the cache and so does not need permission to list resources.
+func (b *builder) newUncachedClient() (client.WithWatch, error) {
+	c, err := client.NewWithWatch(b.mgr.GetConfig(), client.Options{HTTPClient: b.mgr.GetHTTPClient(), Scheme: b.mgr.GetScheme(), Mapper: b.mgr.GetRESTMapper()})
 	if err != nil {
 		return nil, fmt.Errorf("creating an uncached client: %w", err)
 	}

@@ -81,7 +81,7 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [{{ $prefix }}-webhook-own-cert]
-  verbs: [get, update]
+  verbs: [get, update, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -109,7 +109,7 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
   resourceNames: [{{ $prefix }}-validating-webhook-configuration]
-  verbs: [get, update]
+  verbs: [get, update, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -17,7 +17,9 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -34,9 +36,11 @@ const (
 	// maxClockSkew is how far the API server's clock may lag behind the manager's.
 	maxClockSkew = time.Hour
 
-	// checkInterval is the time between checks of the Secret and the ValidatingWebhookConfiguration. These checks pick up certificates
-	// renewed by another replica and restore the CA bundle if an upgrade removes it.
+	// The Secret and the ValidatingWebhookConfiguration are checked after each change, but at most once in checkInterval. The checks pick up
+	// certificates renewed by another replica and restore the CA bundle if an upgrade removes it. After an error, they are repeated.
 	checkInterval = 5 * time.Second
+	// maxWatchTime is the time until a check without a change, which notices that a certificate is about to expire.
+	maxWatchTime = time.Hour
 )
 
 var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
@@ -46,7 +50,7 @@ var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 // overwriting each other's changes.
 type Own struct {
 	// Client must not use a cache, because the manager does not have permission to list Secrets.
-	Client client.Client
+	Client client.WithWatch
 	// Secret identifies the Secret that stores the certificates. The Secret must already exist, but may be empty.
 	Secret client.ObjectKey
 	// Service is the name of the webhook Service, which is in the same namespace as the Secret.
@@ -62,14 +66,46 @@ func (*Own) NeedLeaderElection() bool { return false }
 
 // Start implements manager.Runnable.
 func (o *Own) Start(ctx context.Context) error {
-	wait.UntilWithContext(ctx, func(ctx context.Context) {
-		err := o.reconcile(ctx)
-		if err == nil || ctx.Err() != nil || apierrors.IsConflict(err) { // a conflict means that another replica renewed the certificate
-			return
-		}
-		o.Certificate.setError(err)
-	}, checkInterval)
+	wait.NonSlidingUntilWithContext(ctx, o.checkAndWait, checkInterval)
 	return nil
+}
+
+// checkAndWait returns when the next check is needed. If a watch cannot start, that is at once.
+func (o *Own) checkAndWait(ctx context.Context) {
+	watching, stop := context.WithTimeout(ctx, maxWatchTime)
+	defer stop()
+
+	// The watches start first, so that no change falls between the check and them.
+	o.watch(watching, &corev1.SecretList{}, o.Secret, stop)
+	o.watch(watching, &admissionregistrationv1.ValidatingWebhookConfigurationList{}, client.ObjectKey{Name: o.Configuration}, stop)
+
+	switch err := o.reconcile(ctx); {
+	case err == nil:
+		<-watching.Done()
+	case ctx.Err() != nil, apierrors.IsConflict(err):
+		// The manager is stopping, or another replica has renewed the certificate.
+	default:
+		o.Certificate.setError(err)
+	}
+}
+
+// watch calls changed once a resource has changed, or can no longer be watched. An informer would need the permission to list.
+func (o *Own) watch(ctx context.Context, list client.ObjectList, key client.ObjectKey, changed func()) {
+	w, err := o.Client.Watch(ctx, list, client.InNamespace(key.Namespace), client.MatchingFields{metav1.ObjectNameField: key.Name})
+	if err != nil {
+		changed()
+		return
+	}
+	context.AfterFunc(ctx, w.Stop)
+
+	go func() {
+		defer changed()
+		for event := range w.ResultChan() {
+			if event.Type != watch.Added { // a watch starts with the existing resource
+				return
+			}
+		}
+	}()
 }
 
 // reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It writes to the Secret and the

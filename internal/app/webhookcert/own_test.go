@@ -18,6 +18,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/watch"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -32,8 +33,8 @@ const dnsName = "candor-webhook-service.candor-system.svc"
 // fakeCluster simulates a cluster that contains the Secret and the ValidatingWebhookConfiguration from config/default.
 type fakeCluster struct {
 	client.WithWatch
-	clock  *clocktesting.FakePassiveClock
-	writes atomic.Int32
+	clock         *clocktesting.FakePassiveClock
+	reads, writes atomic.Int32
 	// errors maps a verb and kind, such as "update Secret", to the error that matching requests return.
 	errors map[string]error
 }
@@ -48,10 +49,17 @@ func newFakeCluster() *fakeCluster {
 		},
 	).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+			cluster.reads.Add(1)
 			if err := cluster.errors["get "+kindName(o)]; err != nil {
 				return err
 			}
 			return c.Get(ctx, key, o, options...)
+		},
+		Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
+			if err := cluster.errors["watch"]; err != nil {
+				return nil, err
+			}
+			return c.Watch(ctx, list, options...)
 		},
 		Update: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.UpdateOption) error {
 			cluster.writes.Add(1)
@@ -249,5 +257,43 @@ func TestConcurrentReplicasUseTheSameCertificate(t *testing.T) {
 		for range replicas {
 			g.Eventually(done).Should(Receive(Succeed()))
 		}
+	})
+}
+
+func TestTheCertificateIsCheckedOnlyAfterAChange(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, cluster := NewWithT(t), newFakeCluster()
+		o := cluster.newReplica()
+		go func() { _ = o.Start(t.Context()) }()
+		pass := func(d time.Duration) {
+			time.Sleep(d)
+			synctest.Wait()
+		}
+		removeBundle := func() {
+			configuration := cluster.configuration(t)
+			configuration.Webhooks[0].ClientConfig.CABundle = nil
+			g.Expect(cluster.Update(t.Context(), configuration)).To(Succeed())
+		}
+
+		pass(checkInterval)
+		reads := cluster.reads.Load()
+		pass(maxWatchTime / 2)
+		g.Expect(cluster.reads.Load()).To(Equal(reads))
+
+		removeBundle()
+		pass(0)
+		cluster.verifyCertificate(t, o)
+
+		pass(checkInterval)
+		cluster.clock.SetTime(start.Add(certificateLifetime - renewBefore + time.Minute))
+		pass(maxWatchTime)
+		g.Expect(cluster.verifyCertificate(t, o).NotAfter).To(Equal(cluster.clock.Now().Add(certificateLifetime)))
+
+		// An installation can have the permissions of an earlier version.
+		cluster.errors["watch"] = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("access denied"))
+		pass(maxWatchTime)
+		removeBundle()
+		pass(checkInterval)
+		cluster.verifyCertificate(t, o)
 	})
 }
