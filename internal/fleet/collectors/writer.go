@@ -89,7 +89,12 @@ type Writer struct {
 	// HasBacklog reports whether collectors are waiting to be reconciled, in which case more changes are expected. It must not block.
 	HasBacklog func() bool
 
+	// tickers passes each new ticker to Start.
+	tickers chan clock.Ticker
+
 	mu sync.Mutex
+	// isTicking is true while changes are queued. An idle Writer has no ticker, which would wake the process every second.
+	isTicking bool
 	// groups maps groupKey(ops) to the group of collectors waiting for those operations. groupOf maps each collector ID to its group.
 	groups  map[string]*group
 	groupOf map[string]*group
@@ -115,11 +120,12 @@ type group struct {
 }
 
 // NewWriter returns a new Writer. No requests are sent until Start is called.
-func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
+func NewWriter(api API, cache *Cache, c clock.WithTicker) *Writer {
 	return &Writer{
-		API: api, Cache: cache, Clock: clock, Done: func(string) {}, HasBacklog: func() bool { return false },
+		API: api, Cache: cache, Clock: c, Done: func(string) {}, HasBacklog: func() bool { return false },
 		groups: map[string]*group{}, groupOf: map[string]*group{}, settings: map[string]Settings{}, writing: map[string]bool{},
 		failures: map[string]error{}, rejections: map[string]map[string]Rejection{}, retries: map[string]string{},
+		tickers: make(chan clock.Ticker, 1),
 	}
 }
 
@@ -140,6 +146,15 @@ func (w *Writer) Submit(id string, ops []client.Op) {
 		w.groups[key] = g
 	}
 	g.ids[id], g.grew, w.groupOf[id] = true, true, g
+	w.startTicking()
+}
+
+// startTicking requires w.mu.
+func (w *Writer) startTicking() {
+	if !w.isTicking {
+		w.isTicking = true
+		w.tickers <- w.Clock.NewTicker(flushInterval)
+	}
 }
 
 // groupKey returns a map key that uniquely identifies ops.
@@ -161,6 +176,7 @@ func (w *Writer) SubmitSettings(id string, settings Settings) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.settings[id] = settings
+	w.startTicking()
 }
 
 // Pending reports whether a change to a collector is queued or being sent.
@@ -223,12 +239,23 @@ func (*Writer) NeedLeaderElection() bool { return true }
 
 // Start implements manager.Runnable. Changes that are still queued when ctx is canceled are dropped, and the next leader resubmits them.
 func (w *Writer) Start(ctx context.Context) error {
-	ticker := w.Clock.NewTicker(flushInterval)
-	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return nil
+		case ticker := <-w.tickers:
+			w.flush(ctx, ticker)
+		}
+	}
+}
+
+// flush sends the changes as they become due, and returns once none is queued.
+func (w *Writer) flush(ctx context.Context, ticker clock.Ticker) {
+	defer ticker.Stop()
+	for !w.stopIfIdle() {
+		select {
+		case <-ctx.Done():
+			return
 		case <-ticker.C():
 			w.tick()
 		}
@@ -240,6 +267,14 @@ func (w *Writer) Start(ctx context.Context) error {
 			}
 		}
 	}
+}
+
+// stopIfIdle returns true if no change is queued. The next one then starts a new ticker.
+func (w *Writer) stopIfIdle() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.isTicking = len(w.groups)+len(w.settings) > 0
+	return !w.isTicking
 }
 
 func (w *Writer) tick() {

@@ -592,3 +592,28 @@ func TestSettingsReachOnlyTheirOwnFieldsOfAnExistingCollector(t *testing.T) {
 	g.Expect(write(Settings{Name: "core"})).To(Succeed())
 	g.Expect(cache.Len()).To(BeZero())
 }
+
+func TestAnIdleWriterHasNoTicker(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		var ticks atomic.Int32
+		w, done := startWriter(t, newFakeFleet("a", "b"), func(w *Writer) {
+			w.HasBacklog = func() bool { // each tick calls it
+				ticks.Add(1)
+				return false
+			}
+		})
+		pass := func() int32 {
+			time.Sleep(time.Minute)
+			synctest.Wait()
+			return ticks.Swap(0)
+		}
+
+		g.Expect(pass()).To(BeZero())
+		w.Submit("a", []client.Op{addOp("team", "shop")})
+		g.Expect(pass()).To(BeEquivalentTo(2))
+		w.SubmitSettings("b", Settings{Name: "edge"})
+		g.Expect(pass()).To(BeEquivalentTo(1))
+		g.Expect(done()).To(Equal([]string{"a", "b"}))
+	})
+}
