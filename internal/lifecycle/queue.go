@@ -24,8 +24,8 @@ func NewOptions[T comparable](c clock.WithTicker, workers int, namespaceOf func(
 		MaxConcurrentReconciles: workers,
 		NewQueue: func(name string, limiter workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
 			order := &fairOrder[T]{share: max(1, (workers+1)/2), namespaceOf: namespaceOf, lanes: map[string]*lane[T]{}, ranking: newRanking[T]()}
-			queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[T]{Name: name, Clock: gaugeClock{c}, Queue: order})
-			delaying := workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[T]{Name: name, Clock: c, Queue: queue})
+			queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[T]{Name: name, Clock: slowTicks{c, gaugeInterval}, Queue: order})
+			delaying := workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[T]{Name: name, Clock: delayClock(c), Queue: queue})
 			config := workqueue.TypedRateLimitingQueueConfig[T]{DelayingQueue: delaying}
 			return fairQueue[T]{workqueue.NewTypedRateLimitingQueueWithConfig(limiter, config), order}
 		},
@@ -36,12 +36,24 @@ func NewOptions[T comparable](c clock.WithTicker, workers int, namespaceOf func(
 // second, which would take most of an idle manager's CPU time.
 const gaugeInterval = 30 * time.Second
 
-// gaugeClock sets the interval of a queue's only ticker, for which client-go has no option.
-type gaugeClock struct{ clock.WithTicker }
+// heartbeatInterval is the time between two checks whether a queue has missed the end of a delay. By default, that is every 10 seconds.
+const heartbeatInterval = time.Hour
 
-func (c gaugeClock) NewTicker(time.Duration) clock.Ticker {
-	return c.WithTicker.NewTicker(gaugeInterval)
+// delayClock keeps the default for a fake clock. Only such a clock can make a queue miss a delay, by jumping while the timer is set.
+func delayClock(c clock.WithTicker) clock.WithTicker {
+	if _, isReal := c.(clock.RealClock); isReal {
+		return slowTicks{c, heartbeatInterval}
+	}
+	return c
 }
+
+// slowTicks sets the interval of a queue's only ticker, for which client-go has no option.
+type slowTicks struct {
+	clock.WithTicker
+	interval time.Duration
+}
+
+func (c slowTicks) NewTicker(time.Duration) clock.Ticker { return c.WithTicker.NewTicker(c.interval) }
 
 // AddWithLowPriority adds a request that waits for the changes in its namespace. The queue must come from NewOptions.
 func AddWithLowPriority[T comparable](queue workqueue.TypedRateLimitingInterface[T], request T) {

@@ -9,6 +9,7 @@ import (
 	"path"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -129,4 +130,20 @@ func TestConcurrentWorkersFinishAllRequests(t *testing.T) {
 		}
 		return count
 	}).WithContext(t.Context()).Should(Equal(10000))
+}
+
+func TestADelayNeedsNoHeartbeat(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, start := NewWithT(t), time.Now()
+		heartbeat := delayClock(clock.RealClock{}).NewTicker(10 * time.Second)
+		defer heartbeat.Stop()
+		queue := NewOptions(clock.RealClock{}, 1, path.Dir).NewQueue("delayed", workqueue.DefaultTypedControllerRateLimiter[string]())
+		defer queue.ShutDown()
+
+		queue.AddAfter("a/1", 7*time.Minute)
+		request, _ := queue.Get()
+		g.Expect(request).To(Equal("a/1"))
+		g.Expect(time.Since(start)).To(Equal(7 * time.Minute))
+		g.Expect(heartbeat.C()).NotTo(Receive())
+	})
 }
