@@ -32,6 +32,7 @@ var (
 	only        = flag.String("only", "", "Regular expression that selects the rows, such as '^top' or '^(ui|shared) '")
 	skip        = flag.String("skip", "^$", "Regular expression for the rows to omit")
 	bin         = flag.String("bin", "bin", "Directory with kubectl-candor and candor-ui")
+	users       = flag.Int("users", 1, "Number of users who request each download of the shared page at the same time")
 	skipKubectl = flag.Bool("skip-kubectl", false, "Do not measure kubectl, which takes about half of the time")
 )
 

@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
@@ -27,10 +28,12 @@ type site struct {
 	process       *exec.Cmd
 	// reported is the CPU time that earlier rows have shown.
 	reported time.Duration
+	// downloaders is the number of users who request each export at the same time.
+	downloaders int
 }
 
 func (b *bench) measurePluginPages(ctx context.Context) error {
-	s := &site{bench: b, name: "ui", process: b.command(ctx, filepath.Join(*bin, "kubectl-candor"), "ui --open=false")}
+	s := &site{bench: b, name: "ui", downloaders: 1, process: b.command(ctx, filepath.Join(*bin, "kubectl-candor"), "ui --open=false")}
 	return s.measure(ctx, func(output *bufio.Scanner) error {
 		for s.address == "" && output.Scan() {
 			if line := strings.TrimSpace(output.Text()); strings.HasPrefix(line, "http://") {
@@ -42,9 +45,9 @@ func (b *bench) measurePluginPages(ctx context.Context) error {
 }
 
 func (b *bench) measureSharedPage(ctx context.Context) error {
-	s := &site{bench: b, name: "shared"}
+	s := &site{bench: b, name: "shared", downloaders: *users}
 	s.process = b.command(ctx, filepath.Join(*bin, "candor-ui"), "--port=0 --health-probe-bind-address=127.0.0.1:0")
-	s.process.Env = append(s.process.Env, "GOMEMLIMIT=409MiB") // as the chart sets it for its default limit
+	s.process.Env = append(s.process.Env, "GOMEMLIMIT=614MiB") // as the chart sets it for its default limit
 
 	start := func(output *bufio.Scanner) error {
 		var started struct{ Address, Probes string }
@@ -84,7 +87,7 @@ func (s *site) measure(ctx context.Context, start func(output *bufio.Scanner) er
 	s.report("start")
 
 	for _, path := range selected {
-		if err := get(ctx, s.address+path, io.Discard); err != nil {
+		if err := s.request(ctx, path); err != nil {
 			return err
 		}
 		s.report("/" + path)
@@ -93,6 +96,19 @@ func (s *site) measure(ctx context.Context, start func(output *bufio.Scanner) er
 		return nil
 	}
 	return finish()
+}
+
+// request gets a page once, and an export once for each downloader.
+func (s *site) request(ctx context.Context, path string) error {
+	if !strings.HasSuffix(path, ".csv") && !strings.HasSuffix(path, ".html") {
+		return get(ctx, s.address+path, administrator, io.Discard)
+	}
+
+	var group errgroup.Group
+	for i := range s.downloaders {
+		group.Go(func() error { return get(ctx, s.address+path, fmt.Sprint(administrator, i), io.Discard) })
+	}
+	return group.Wait()
 }
 
 func (s *site) report(step string) {
@@ -104,12 +120,15 @@ func (s *site) report(step string) {
 
 var errStatus = errors.New("unexpected status")
 
-func get(ctx context.Context, address string, body io.Writer) error {
+// administrator is a token. The stand-in allows every token everything.
+const administrator = "administrator"
+
+func get(ctx context.Context, address, token string, body io.Writer) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
 		return err
 	}
-	request.Header.Set("Authorization", "Bearer administrator")
+	request.Header.Set("Authorization", "Bearer "+token)
 
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
@@ -127,7 +146,7 @@ func get(ctx context.Context, address string, body io.Writer) error {
 func await(ctx context.Context, address, text string) error {
 	return wait.PollUntilContextTimeout(ctx, 500*time.Millisecond, 10*time.Minute, true, func(ctx context.Context) (bool, error) {
 		var body strings.Builder
-		err := get(ctx, address, &body)
+		err := get(ctx, address, administrator, &body)
 		if errors.Is(err, errStatus) {
 			return false, nil
 		}

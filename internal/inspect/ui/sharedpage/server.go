@@ -38,6 +38,7 @@ type Server struct {
 	log         logr.Logger
 	largeSlots  chan struct{}
 	exportSlots chan struct{}
+	downloads   downloads
 }
 
 // Start returns a Server that follows the cluster with config's credentials until ctx is canceled. It logs to the logger in ctx.
@@ -61,6 +62,7 @@ func newServer(data store, r *reviewer, c clock.PassiveClock, log logr.Logger) *
 	return &Server{
 		isReady: data.isReady, sessions: newSessions(r, data, c), views: newViews(data, c), clock: c, log: log,
 		largeSlots: make(chan struct{}, maxLargeResponses), exportSlots: make(chan struct{}, maxLargeResponses),
+		downloads: newDownloads(maxDownloadBytes),
 	}
 }
 
@@ -116,33 +118,71 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 	if err != nil {
 		return err
 	}
-	cost, slots := 1, s.largeSlots
-	if ui.IsExport(name) {
-		cost, slots = exportCost, s.exportSlots
+	if !ui.IsExport(name) {
+		return s.servePage(w, r, name, user, token)
 	}
-	if !s.sessions.allow(user.user, cost) {
+
+	d, err := s.prepareExport(w, r, name, user, token)
+	if d != nil {
+		d.send(w, r)
+	}
+	return err
+}
+
+func (s *Server) servePage(w http.ResponseWriter, r *http.Request, name string, user *session, token string) error {
+	if !s.sessions.allow(user.user, 1) {
 		return errTooManyRequests
 	}
 	v, isBehind, err := s.views.get(r, user)
 	if err != nil {
 		return err
 	}
-	if v.isLarge || ui.IsExport(name) {
-		select {
-		case slots <- struct{}{}:
-		case <-r.Context().Done():
+
+	if v.isLarge {
+		release := acquire(r.Context(), s.largeSlots)
+		if release == nil {
 			return nil
 		}
-		release := sync.OnceFunc(func() { <-slots })
 		defer release()
-		if !ui.IsExport(name) { // an export is computed while it is written
-			w = releasingWriter{w, release}
-		}
+		w = releasingWriter{w, release}
 	}
-	v.pages.Serve(w, r, name, ui.Visit{
-		User: user.identity, Time: s.clock.Now(), ClusterName: s.ClusterName, IsBehind: isBehind, Reports: asker{s.sessions.reviewer, token},
-	})
+	v.pages.Serve(w, r, name, s.newVisit(user, token, isBehind))
 	return nil
+}
+
+// prepareExport returns no download and no error if the client has left.
+func (s *Server) prepareExport(w http.ResponseWriter, r *http.Request, name string, user *session, token string) (*download, error) {
+	if !s.sessions.allow(user.user, exportCost) {
+		return nil, errTooManyRequests
+	}
+	v, isBehind, err := s.views.get(r, user)
+	if err != nil {
+		return nil, err
+	}
+
+	release := acquire(r.Context(), s.exportSlots)
+	if release == nil {
+		return nil, nil
+	}
+	defer release()
+	serve := func(file http.ResponseWriter) { v.pages.Serve(file, r, name, s.newVisit(user, token, isBehind)) }
+	return s.downloads.prepare(r.Context(), w, serve), nil
+}
+
+func (s *Server) newVisit(user *session, token string, isBehind bool) ui.Visit {
+	return ui.Visit{
+		User: user.identity, Time: s.clock.Now(), ClusterName: s.ClusterName, IsBehind: isBehind, Reports: asker{s.sessions.reviewer, token},
+	}
+}
+
+// acquire waits for a slot, and returns nil if ctx ends first. Only the first call of release has an effect.
+func acquire(ctx context.Context, slots chan struct{}) (release func()) {
+	select {
+	case slots <- struct{}{}:
+		return sync.OnceFunc(func() { <-slots })
+	case <-ctx.Done():
+		return nil
+	}
 }
 
 // releasingWriter calls release before it writes, so that a slow client does not delay others.
