@@ -113,7 +113,7 @@ ui:
       cpu: 10m
       memory: 128Mi
     limits:
-      memory: 512Mi
+      memory: 768Mi
   # Node selector for the pod.
   nodeSelector: {}
   # Tolerations for the pod.

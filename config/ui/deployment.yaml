@@ -27,7 +27,7 @@ spec:
         env:
         # GOMEMLIMIT is 80% of the memory limit.
         - name: GOMEMLIMIT
-          value: 410MiB
+          value: 614MiB
         ports:
         - name: health
           containerPort: 8081
@@ -40,7 +40,7 @@ spec:
           timeoutSeconds: 5
         resources:
           requests: {cpu: 10m, memory: 128Mi}
-          limits: {memory: 512Mi}
+          limits: {memory: 768Mi}
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
