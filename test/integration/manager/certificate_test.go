@@ -12,6 +12,7 @@ import (
 	"encoding/pem"
 	"math/big"
 	"net"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -65,6 +66,9 @@ var _ = Describe("The webhook certificate", func() {
 		Eventually(probe).Should(Equal("200 ok"))
 		expectWarning(ctx, t.Name)
 		Expect(writes()).To(Equal(1))
+		for _, watch := range []string{"watch secrets", "watch validatingwebhookconfigurations"} {
+			Expect(Requests.Requests()).To(ContainElement(And(HaveField("Key()", watch), HaveField("Status", http.StatusOK))))
+		}
 	})
 
 	It("is the only part of the webhook configuration that the manager can update", func(ctx SpecContext) {
