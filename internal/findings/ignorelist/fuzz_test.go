@@ -41,7 +41,8 @@ func FuzzParse(f *testing.F) {
 
 		c := Convert(list, nil, "", time.Unix(0, 0))
 		g.Expect(len(c.Warnings)).To(BeNumerically(">=", len(list.Rules)-len(c.Imported)))
-		g.Expect(len(c.Specs) == 0).To(Equal(len(c.Imported) == 0))
+		hasSpecs, hasImported := len(c.Specs) > 0, len(c.Imported) > 0
+		g.Expect(hasSpecs).To(Equal(hasImported))
 
 		for _, spec := range c.Specs {
 			encoded, err := json.Marshal(spec)
@@ -54,7 +55,8 @@ func FuzzParse(f *testing.F) {
 			selectors := slices.Concat(stored.VulnerabilityIDs, stored.Packages)
 			g.Expect(selectors).NotTo(BeEmpty(), "the Suppression would cover everything")
 			for _, selector := range selectors {
-				g.Expect(len(selector)).To(And(BeNumerically(">", 0), BeNumerically("<=", maxPackageBytes)))
+				g.Expect(selector).NotTo(BeEmpty())
+				g.Expect(len(selector)).To(BeNumerically("<=", maxPackageBytes))
 			}
 		}
 	})

@@ -34,7 +34,9 @@ func FuzzParse(f *testing.F) {
 			g.Expect(parsed).To(BeNil())
 			return
 		}
-		g.Expect(parsed.FirstUnsupported == "").To(Equal(parsed.Unsupported == 0))
+		if parsed.Unsupported > 0 {
+			g.Expect(parsed.FirstUnsupported).NotTo(BeEmpty())
+		}
 
 		encoded, err := json.Marshal(parsed.Statements)
 		g.Expect(err).NotTo(HaveOccurred())

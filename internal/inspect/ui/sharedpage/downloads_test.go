@@ -56,7 +56,8 @@ func TestDownloadsAreCompressedForClientsThatAcceptIt(t *testing.T) {
 			get(w, path, encodings)
 			g.Expect(w.Code).To(Equal(status))
 			g.Expect(w.Header().Get("Content-Length")).To(Equal(strconv.Itoa(w.Body.Len())))
-			g.Expect(w.Header().Get("Content-Encoding") == "gzip").To(Equal(isCompressed), encodings)
+			isGzip := w.Header().Get("Content-Encoding") == "gzip"
+			g.Expect(isGzip).To(Equal(isCompressed), encodings)
 
 			body := io.Reader(w.Body)
 			if isCompressed {
