@@ -27,11 +27,11 @@ import (
 
 var (
 	// updateLine has the cluster, the release, a staging.SourceHash or anySource, and the details.
-	updateLine = regexp.MustCompile(`(?m)^<!-- candor update ([\w.-]{1,253}) (\w{1,64}) (\w{1,64})([^>]*)-->`)
+	updateLine = regexp.MustCompile(`(?m)^<!-- candor update ([\w.-]{1,253}) (\w{1,64}) (\w{1,64})([^>\n]*)-->`)
 	// outcomeLine has the cluster, the release, the state, its time and the commit. It can have the trial's seenTime, and the details. The
-	// sentence for people follows in the same paragraph.
+	// sentence for people follows in the same paragraph, unless an editor has moved it or deleted it.
 	outcomeLine = regexp.MustCompile(
-		`(?m)^<!-- candor outcome ([\w.-]{1,253}) (\w{1,64}) (\w{1,64}) (-?\d+) (\w+)(?: (\d+)\b)?([^>]*)-->(?:\r?\n.*)?(?:\r?\n)*`)
+		`(?m)^<!-- candor outcome ([\w.-]{1,253}) (\w{1,64}) (\w{1,64}) (-?\d+) (\w+)(?: (\d+)\b)?([^>\n]*)-->.*(?:\n[^<\r\n].*)?(?:\r?\n)*`)
 	// hashes matches the value of a detail.
 	hashes = regexp.MustCompile(`^[0-9a-f,]+$`)
 )

@@ -22,6 +22,9 @@ func FuzzOutcomeMarkers(f *testing.F) {
 		WithOutcome(newMerged(update), newOutcome("staging", candorv1alpha1.StagingFailed)),
 		"<!-- candor outcome lab 1 Running 5 c0ffee 9 names=ab,cd images=ef interrupted left later=1 -->\r\nText\r\n\r\n" + update,
 		"<!-- candor outcome lab 1 Failed -99999999999 c0ffee -->\nText\n\n<!-- candor outcome test 1 Down 1 copied -->",
+		"<!-- candor outcome lab 1 Running 5 c0ffee --> \nText\n\n<!-- candor outcome test 1 Failed 5 c0ffee -->\nText",
+		"<!-- candor outcome lab 1 Running 5 c0ffee -->\n<!-- candor outcome test 1 Failed 5 c0ffee -->",
+		"<!-- candor outcome lab 1 Running 5 c0ffee\nText\n\n<!-- candor outcome test 1 Failed 5 c0ffee -->",
 	} {
 		f.Add(body)
 	}
