@@ -95,11 +95,8 @@ var _ = It("raises the alarm everywhere if production goes down with an update, 
 		Expect(slices.DeleteFunc(received(format), isOther)).To(HaveLen(1))
 	}
 
-	for f := range formats {
-		for _, b := range received(f) {
-			println("BODY", string(f), b)
-		}
-	} //TMP
+	AddReportEntry("Alarm", slices.Concat(received(sinkserver.Slack), received(sinkserver.Webhook)), ReportEntryVisibilityFailureOrVerbose)
+
 	By("going back")
 	production.rollOutImage(ctx, vulnerable)
 	production.runPod(ctx, 0, vulnerable, podReady)
