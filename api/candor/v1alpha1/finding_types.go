@@ -203,8 +203,8 @@ type Tracking struct {
 	// +optional
 	System ScannedSystem `json:"system,omitzero"`
 
-	// unconfirmedRemoval is true if the Finding was resolved by an image whose report has no entry for a system package, so that the
-	// scanner may not have read those packages. The removed entries have the outcome Stale, and count as no fix.
+	// unconfirmedRemoval is true if the Finding has lost entries since it last opened, to an image whose report has no entry for a system
+	// package. The scanner may not have read those packages, so the removed entries have the outcome Stale, and count as no fix.
 	// +optional
 	UnconfirmedRemoval bool `json:"unconfirmedRemoval,omitempty"`
 

@@ -124,6 +124,11 @@ type EntryDates struct {
 	// +optional
 	Outcome Outcome `json:"outcome,omitempty"`
 
+	// unconfirmed is true if the entry has left with its image, but the scanner may not have read the new image's system packages. This
+	// field is set only if the outcome is Stale.
+	// +optional
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
+
 	// closedTime is the time when the entry was closed.
 	// +optional
 	ClosedTime metav1.Time `json:"closedTime,omitzero"`

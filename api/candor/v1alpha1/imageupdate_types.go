@@ -244,6 +244,11 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
 
+	// fixableHash lets Candor detect that the search is older than a vulnerability that has a fix. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	FixableHash string `json:"fixableHash,omitempty"`
+
 	// networkHash lets Candor detect that the manager has other allowed networks or mirrors. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

@@ -439,6 +439,15 @@ type SinkStatus struct {
 	// +optional
 	ChecksStartTime metav1.Time `json:"checksStartTime,omitzero"`
 
+	// exploitsStartTime is the time from which an Alertmanager sink receives an alert for each new exploit.
+	// +optional
+	ExploitsStartTime metav1.Time `json:"exploitsStartTime,omitzero"`
+
+	// deletedNamespacesTime is the time up to which a Webhook or CloudEvents sink of a ClusterSignalPolicy has been notified of deleted
+	// namespaces. This field is unset until a namespace is deleted.
+	// +optional
+	DeletedNamespacesTime metav1.Time `json:"deletedNamespacesTime,omitzero"`
+
 	// linksStartTime is never read. This field is internal to Candor.
 	// +optional
 	LinksStartTime metav1.Time `json:"linksStartTime,omitzero"`

@@ -2998,6 +2998,8 @@ func (in *SinkStatus) DeepCopyInto(out *SinkStatus) {
 	in.DeadlinesTime.DeepCopyInto(&out.DeadlinesTime)
 	in.FixesStartTime.DeepCopyInto(&out.FixesStartTime)
 	in.ChecksStartTime.DeepCopyInto(&out.ChecksStartTime)
+	in.ExploitsStartTime.DeepCopyInto(&out.ExploitsStartTime)
+	in.DeletedNamespacesTime.DeepCopyInto(&out.DeletedNamespacesTime)
 	in.LinksStartTime.DeepCopyInto(&out.LinksStartTime)
 	if in.Announcements != nil {
 		in, out := &in.Announcements, &out.Announcements
