@@ -50,6 +50,27 @@ func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 	return Hash(u.Name+u.Spec.Provider, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
+// SearchedFixes returns the value for status.registryCheck.fixableHash.
+func SearchedFixes(u *candorv1alpha1.ImageUpdate) string {
+	return cmp.Or(u.Spec.FixableHash, u.Spec.EntriesHash)
+}
+
+// IsSearchOutdated reports whether an image without an offer has other fixable vulnerabilities than at its last search. A publisher often
+// releases the fixed tag before the scanner reports the vulnerability, so that search cannot justify the advice to rebuild.
+func IsSearchOutdated(u *candorv1alpha1.ImageUpdate) bool {
+	last := u.Status.RegistryCheck
+	switch {
+	case last == nil, u.Status.Offer() != nil:
+		return false
+	case last.FixableHash == "": // Versions before 0.16.0 stored none, and an upgrade must not repeat all searches at once.
+		return false
+	case u.Spec.FixableHash == "", u.Spec.Urgency.Count == 0: // The vulnerabilities are unknown until the next report, or none has a fix.
+		return false
+	default:
+		return last.FixableHash != u.Spec.FixableHash
+	}
+}
+
 // companionsHash changes with the fixable vulnerabilities of the release's other images.
 func companionsHash(u *candorv1alpha1.ImageUpdate) string {
 	if u.Status.RegistryCheck == nil {

@@ -49,3 +49,24 @@ func TestBuildsAreScannedOnceADay(t *testing.T) {
 		{true, "scan: {startTime: '2027-01-02T12:00:01Z'}"},
 	})
 }
+
+func TestASearchIsOutdatedByOtherFixableVulnerabilities(t *testing.T) {
+	type update = candorv1alpha1.ImageUpdate
+	for name, test := range map[string]struct {
+		change func(*update)
+		want   bool
+	}{
+		"a new vulnerability":      {func(*update) {}, true},
+		"an unchanged rescan":      {func(u *update) { u.Status.RegistryCheck.FixableHash = SearchedFixes(u) }, false},
+		"an offer":                 {func(u *update) { u.Status.Proposal = &candorv1alpha1.Candidate{} }, false},
+		"a search of version 0.15": {func(u *update) { u.Status.RegistryCheck.FixableHash = "" }, false},
+		"a missing report":         {func(u *update) { u.Spec.FixableHash = "" }, false},
+		"nothing to fix":           {func(u *update) { u.Spec.Urgency.Count = 0 }, false},
+	} {
+		u := &update{}
+		u.Spec.FixableHash, u.Spec.Urgency.Count = "later", 1
+		u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{FixableHash: "earlier"}
+		test.change(u)
+		NewWithT(t).Expect(IsSearchOutdated(u)).To(Equal(test.want), name)
+	}
+}

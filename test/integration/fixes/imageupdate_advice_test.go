@@ -58,6 +58,25 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		Expect(u.Status.RegistryCheck.BuildsMessage).To(BeEmpty(), "OLM chooses the image")
 	})
 
+	It("is no rebuild if a fixed tag was pushed between the last search and the vulnerability", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.allowScans(ctx)
+		image := t.push("1.0.0", "CVE-2099-1")
+		t.run(ctx, "web", image)
+		t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+		waitUntilIdle()
+
+		requests := t.registry.Requests()
+		t.run(ctx, "web", image)
+		waitUntilIdle()
+		Expect(t.registry.Requests()).To(Equal(requests), "an unchanged rescan causes no search")
+
+		t.push("1.0.1", "CVE-2099-1")
+		t.registry.SetVulnerabilities(image, imageWith("CVE-2099-1", "CVE-2099-2").Vulnerabilities)
+		t.run(ctx, "web", image)
+		Expect(t.finish(ctx, image, "1.0.1").Status.Advice).To(BeNil())
+	})
+
 	It("names a newer variant, and a restart once a floating tag has moved", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)

@@ -95,6 +95,11 @@ func (r *Reconciler) adviseWithoutOffer(ctx context.Context, p *progress, owner 
 	if owner == nil && expectsProposal(p) {
 		return nil, nil
 	}
+	if owner == nil && hasNoBetterImage(p) && imageupdate.IsSearchOutdated(u) {
+		// A scan has held up the search, or has just withdrawn the offer. The fixed tag may exist.
+		p.recheck = lifecycle.Earliest(p.recheck, time.Second)
+		return nil, nil
+	}
 	needs, err := r.readNeeds(ctx, u)
 	if err != nil {
 		return nil, err

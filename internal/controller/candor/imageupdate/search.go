@@ -172,10 +172,10 @@ func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 	return imageupdate.Hash(append(fields, imageupdate.OtherInputs(&u.Status)...)...)
 }
 
-// isSearchDue reports whether the most recent search for candidates has expired, or had other inputs.
+// isSearchDue reports whether the most recent search for candidates has expired, is outdated, or had other inputs.
 func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
 	last := u.Status.RegistryCheck
-	if last == nil || isSearchRequested(u, settings) {
+	if last == nil || isSearchRequested(u, settings) || imageupdate.IsSearchOutdated(u) {
 		return true
 	}
 	return last.InputsHash != searchInputs(last.Kind, u, settings) || !now.Before(last.NextTime.Time)
@@ -184,7 +184,7 @@ func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, 
 func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *candorv1alpha1.RegistryCheck {
 	return &candorv1alpha1.RegistryCheck{
 		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(kind, p.u, p.settings),
-		NetworkHash: p.settings.NetworkHash, StagingVersion: p.settings.StagingVersion,
+		NetworkHash: p.settings.NetworkHash, StagingVersion: p.settings.StagingVersion, FixableHash: imageupdate.SearchedFixes(p.u),
 	}
 }
 

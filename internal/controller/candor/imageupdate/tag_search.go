@@ -43,6 +43,9 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	defer cancel()
 
 	shared := registry.Search{Running: u.Spec.Image.Digest, Exploits: u.Spec.Urgency.ExploitsHash, IsRequested: hasChanged}
+	if last == nil || imageupdate.IsSearchOutdated(u) {
+		shared.Fixes = imageupdate.SearchedFixes(u)
+	}
 	switch {
 	case last == nil:
 	case now.Before(last.NextTime.Time): // the inputs have changed
