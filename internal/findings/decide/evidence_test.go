@@ -87,9 +87,47 @@ func TestAnUnconfirmedRemovalIsNoFix(t *testing.T) {
 			g.Expect(c.item("CVE-2").IsFixed()).To(BeTrue(), "the scanner still reads libraries")
 			hasEnded := c.finding.Spec.Observed == resolved
 			g.Expect(hasEnded).To(Equal(c.finding.Spec.History.Total == 0))
-			g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(Equal(hasEnded && !test.isFixed))
+			g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(Equal(!test.isFixed))
+			g.Expect(c.item("CVE-1").Unconfirmed).To(Equal(!test.isFixed))
 		})
 	}
+}
+
+func TestALaterFixConfirmsNoRemoval(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	release := func(name string, entries ...string) {
+		report := onSystem("debian 12", name, entries...)
+		for i := range report.Entries {
+			report.Entries[i].Installed = name
+		}
+		c.advance(day)
+		c.report(0, report)
+	}
+	release("full", "CVE-1", "CVE-9:LOW:glibc:-", "CVE-2:HIGH:library")
+	release("minimal", "CVE-2:HIGH:library")
+	release("another flaw", "CVE-3:HIGH:library")
+	release("fixed")
+	g.Expect(c.finding.Spec.Observed).To(Equal(resolved))
+	g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeTrue())
+	g.Expect(c.writesDuring(c.restart)).To(BeZero())
+
+	t.Log("a later problem has an end of its own")
+	release("a later flaw", "CVE-4:HIGH:library")
+	release("fixed again")
+	g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeFalse())
+	g.Expect(c.item("CVE-1").Unconfirmed).To(BeTrue())
+}
+
+func TestARollbackTakesBackARemovalBesideALibrary(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	old := onSystem("debian 12", "old", "CVE-1", "CVE-9:LOW:glibc:-", "CVE-2:HIGH:library", "CVE-3:HIGH:library")
+	c.report(0, old)
+	c.report(0, onSystem("debian 12", "new", "CVE-2:HIGH:library"))
+	g.Expect(c.item("CVE-3")).To(And(HaveField("Outcome", isStale), HaveField("Unconfirmed", false)), "its package is unchanged")
+
+	c.report(0, old)
+	g.Expect(c.item("CVE-1")).To(And(HaveField("Change", candorv1alpha1.ChangeReturned), HaveField("Unconfirmed", false)))
+	g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeFalse())
 }
 
 func TestOnlyAReplacedImageEndsAFindingWithoutAFix(t *testing.T) {

@@ -21,7 +21,7 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 	scan := history.Scan{
 		Entries: v.entries.Entries, Unsuppressed: unsuppressed, HasVersions: s.Type.CanContainCVEs(), IsSuppressed: isWhollySuppressed,
 		IsPresent: v.outcome == candorv1alpha1.OutcomeStillPresent && v.action != mark, Renamed: next.Tracking.RenamedIDs,
-		DeployedTime: s.deployedTime, Retention: s.HistoryRetention, WasRemoved: s.spec.Tracking.UnconfirmedRemoval,
+		DeployedTime: s.deployedTime, Retention: s.HistoryRetention, WasRemoved: history.EndedUnconfirmed(s.spec),
 	}
 	if s.IsGoverned {
 		scan.Filter = s.Filter
@@ -37,6 +37,8 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 		scan.FixedBy = s.nameFixingImage()
 		scan.Close = func(item history.Item) history.Item {
 			item.Outcome = v.closeAs(item.ID)
+			// During a gap, the affected image may still run, so nothing was removed.
+			item.Unconfirmed = item.Outcome == candorv1alpha1.OutcomeStale && s.gap == nil && s.isRemovalUnconfirmed(item.ID)
 			return s.withFinalFacts(item)
 		}
 	}

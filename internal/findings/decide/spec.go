@@ -58,7 +58,6 @@ func (s *step) apply(v verdict) (Result, error) {
 		next.Spec.MissingReport = s.gap.MissingReport
 	}
 	s.recordReplaced(&next.Spec)
-	s.trackRemoval(&next.Spec, v)
 
 	if len(v.unlisted) > 0 { // They are no evidence, but count for the Suppressions, the exploits and the history.
 		v.entries.Entries = slices.Concat(v.entries.Entries, v.unlisted)
@@ -80,6 +79,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		s.setSuppressedExploits(next, v, suppressed, whole)
 		s.recordContext(next, v, suppressed.Matches)
 	}
+	s.trackRemoval(&next.Spec, v)
 	s.trackSystem(next, v)
 	if s.err != nil {
 		return Result{}, s.err

@@ -8,10 +8,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // The report about an image whose system the scanner cannot read looks like that about a clean one. A removal that is unconfirmed before
-// an update is therefore no fix after its rollout, although it ends the Finding.
+// an update is therefore no fix after its rollout, although it can end the Finding.
 
 // mayHideSystem reports whether the new image's system may be unread. A move to another distribution replaces all of its packages.
 func (s *step) mayHideSystem() bool {
@@ -26,11 +27,19 @@ func (s *step) isRemovalUnconfirmed(id string) bool {
 	return !s.couldBeReported(id) && !s.hasUnsupportedOS() && !s.keepsAnyPackage(id)
 }
 
-// trackRemoval sets next.Tracking.UnconfirmedRemoval, which lasts as long as the resolution. next must have its new outcome.
+// trackRemoval sets next.Tracking.UnconfirmedRemoval, which outlasts the fixes of the other IDs. next must have its new outcome and history.
 func (s *step) trackRemoval(next *candorv1alpha1.FindingSpec, v verdict) {
-	isResolved := next.Observed == candorv1alpha1.OutcomeResolved || next.WasResolved
-	isUnconfirmed := v.isUnconfirmed || s.spec.Tracking.UnconfirmedRemoval
-	next.Tracking.UnconfirmedRemoval = isResolved && isUnconfirmed
+	before, after := s.spec.History, next.History
+	hasNewHistory := before != nil && after != nil && !before.ChangeTime.Equal(&after.ChangeTime)
+
+	switch tracking := &next.Tracking; {
+	case next.Observed == candorv1alpha1.OutcomeWorkloadGone: // No image is left to doubt.
+		tracking.UnconfirmedRemoval = false
+	case v.isUnconfirmed && next.Observed == candorv1alpha1.OutcomeResolved:
+		tracking.UnconfirmedRemoval = true
+	case hasNewHistory: // The cache omits the IDs, so only a new history has them.
+		tracking.UnconfirmedRemoval = history.HasUnconfirmedRemoval(after)
+	}
 }
 
 // trackSystem sets next.Tracking.System. The other fields must already have their new values.

@@ -27,7 +27,7 @@ const packedPrefix = "\xff"
 type packedFields struct {
 	texts [10]*string
 	times [18]*metav1.Time
-	flags [5]*bool
+	flags [6]*bool
 }
 
 const firstTime, firstFlag, endOfGroup = 10, 28, 0xff
@@ -39,7 +39,7 @@ func fieldsOf(g *candorv1alpha1.EntryGroup) packedFields {
 			(*string)(&g.Outcome), &g.FixedBy, &g.ExploitedDate, &g.EarlierStates,
 		},
 		times: [18]*metav1.Time{&g.DueTime},
-		flags: [...]*bool{&g.Unrated, &g.ReturnedSoon, &g.NoFix, &g.Suppressed, &g.Exploited},
+		flags: [...]*bool{&g.Unrated, &g.ReturnedSoon, &g.NoFix, &g.Suppressed, &g.Exploited, &g.Unconfirmed},
 	}
 	others := times(&g.EntryDates)
 	copy(f.times[1:], others[:])

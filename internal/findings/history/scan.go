@@ -53,7 +53,7 @@ type Scan struct {
 	Retention time.Duration
 	// IsPresent is true if the problem is known to be present. Without any open ID or entry, the IDs that were closed last then return.
 	IsPresent bool
-	// WasRemoved is true if the Finding has ended with an unconfirmed removal. Its stale IDs had then left, instead of being missed by a scan.
+	// WasRemoved is the result of EndedUnconfirmed. The Finding's stale IDs had then left, instead of being missed by a scan.
 	WasRemoved bool
 	// IsSuppressed is true if a Suppression matches the whole Finding. HasSuppressedEntries is true if one matches individual entries.
 	IsSuppressed, HasSuppressedEntries bool

@@ -32,7 +32,7 @@ func stateFields(d *candorv1alpha1.EntryDates) []any {
 	return []any{
 		(*string)(&d.Severity), (*string)(&d.Change), &d.NoFix, &d.Exploited, &d.ExploitedDate, &d.Suppressed, &d.SuppressionTime,
 		&d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, (*string)(&d.Outcome), &d.ClosedTime, &d.DueTime,
-		(*string)(&d.Exception),
+		(*string)(&d.Exception), &d.Unconfirmed,
 	}
 }
 
@@ -157,6 +157,7 @@ func Absences(d *candorv1alpha1.EntryDates) []Absence {
 func (u *update) remember(before, after Item) Item {
 	previous, next := withExploit(before, u.scan.PreviousExploited), withExploit(after, u.scan.Exploited)
 	next.Outcome, next.ClosedTime, next.DueTime = "", metav1.Time{}, metav1.Time{}
+	next.Unconfirmed = false
 	states := strings.Fields(before.EarlierStates)
 	if previous != next && formatState(previous) != formatState(next) {
 		states = append(states, strconv.FormatInt(u.now.Unix(), 10)+","+formatState(previous))

@@ -247,7 +247,8 @@ func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) 
 		return fresh, candorv1alpha1.ChangeReturned
 	}
 
-	hasBlinked := isSoon && closed.wasNeverGone() && !u.scan.WasRemoved
+	wasRemoved := closed.Unconfirmed || u.scan.WasRemoved
+	hasBlinked := isSoon && closed.wasNeverGone() && !wasRemoved
 	item := u.resume(closed)
 	if hasBlinked {
 		return item, ""
@@ -282,6 +283,7 @@ func asOpen(item Item) Item {
 	item.Outcome, item.ClosedTime, item.DueTime = "", metav1.Time{}, metav1.Time{}
 	item.Exploited, item.ExploitedDate = false, ""
 	item.FixedBy = ""
+	item.Unconfirmed = false
 	return item
 }
 

@@ -73,10 +73,11 @@ func IsUnconfirmedAt(f *candorv1alpha1.Finding, at time.Time) bool {
 	}
 }
 
-// HasUnconfirmedRemoval reports whether f has ended with an unconfirmed removal, and lost its last IDs from start to end.
+// HasUnconfirmedRemoval reports whether f has lost IDs with an unconfirmed removal from start to end.
 func HasUnconfirmedRemoval(f *candorv1alpha1.Finding, start, end time.Time) bool {
-	h := f.Spec.History
-	return f.Spec.Tracking.UnconfirmedRemoval && h != nil && isWithin(h.ChangeTime.Time, start, end)
+	return f.Spec.History != nil && history.HasGroup(f.Spec.History.Closed, func(g candorv1alpha1.EntryGroup) bool {
+		return history.IsUnconfirmedRemoval(&f.Spec, &g.EntryDates) && isWithin(g.ClosedTime.Time, start, end)
+	})
 }
 
 func (l *Losses) add(name string, until time.Time) {

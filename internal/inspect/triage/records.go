@@ -43,6 +43,8 @@ type Record struct {
 	// IsLastKnown is true for the vulnerabilities that a Finding had when it became stale. Nothing shows that they are gone, so they count
 	// as open although they have an Outcome.
 	IsLastKnown bool
+	// IsUnconfirmed is true if the IDs have left with an unconfirmed removal.
+	IsUnconfirmed bool
 
 	isCheck bool
 	// pausedPeriod is the Deadline that suppressed IDs had before the suppression. It is nil for other IDs.
@@ -152,6 +154,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability,
 				isCheck: !isVulnerability && reportTypeOf(f).Class == findings.ClassCheck,
 			}
+			last.IsUnconfirmed = dates.Unconfirmed && dates.Outcome != ""
 			last.setDates(&dates, at, previous)
 			last.setDeadline(&dates, policiesAt(cmp.Or(dates.ClosedTime.Time, at)))
 			records, previous = append(records, last), last

@@ -56,6 +56,7 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 		recorded[at][o.ID] = sighting{}
 	}
 	var withoutID []candorv1alpha1.Finding
+	var unconfirmed []string
 	for i := range list {
 		f := &list[i]
 		if outcomeOf(f) == candorv1alpha1.OutcomeReplaced { // the history continues in another Finding
@@ -79,6 +80,8 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 				ID: last.ID, Namespace: at.namespace, Workload: at.workload, Container: at.container, Finding: f.Name, Owner: f.Owner(),
 				Severity: last.Severity, FirstSeenTime: last.FirstSeenTime, FixedTime: last.ClosedTime, FixedBy: last.FixedBy,
 			})
+		} else if isUnconfirmedRemoval(f, &last.EntryDates) && recorded[at] == nil {
+			unconfirmed = append(unconfirmed, f.Namespace+"/"+f.Name)
 		} else if CanHaveCVEs(f) && !isClosed {
 			// The history does not have the ID, which proves nothing if that history is missing or truncated.
 			withoutID = append(withoutID, *f)
@@ -94,7 +97,12 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 	slices.SortFunc(fixed, func(a, b FixedOccurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Finding, b.Finding))
 	})
-	return fixed, DescribeHistoryGaps(withoutID...)
+
+	warnings = DescribeHistoryGaps(withoutID...)
+	if len(unconfirmed) > 0 { // Unlike the gap from checkDropped, this lasts as long as the record.
+		warnings = append(warnings, fmt.Sprintf("The ID's removal from Finding %s is unconfirmed, and counts as no fix.", FormatNames(unconfirmed)))
+	}
+	return fixed, warnings
 }
 
 // findItem returns the item with the searched ID. If the ID was closed several times, it returns the latest.
@@ -107,28 +115,49 @@ func (q Query) findItem(groups []candorv1alpha1.EntryGroup) (latest history.Item
 	return latest, isFound
 }
 
-// indexDroppedIDs returns the IDs that the reports for each open Finding have lost without a fix within history.ReturnWindow, in which they
-// may still return. A stale Finding is searched as a whole instead.
-func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.Identity][]string {
-	dropped := map[findings.Identity][]string{}
+// droppedIDs holds the IDs that a container's reports have lost without a fix within history.ReturnWindow, in which they may still return.
+type droppedIDs struct {
+	// removed lists those that have left with an unconfirmed removal, and vanished the others.
+	removed, vanished []string
+}
+
+// indexDroppedIDs has the vanished IDs only of open Findings, because a stale Finding is searched as a whole instead.
+func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.Identity]droppedIDs {
+	index := map[findings.Identity]droppedIDs{}
 	for i := range list {
 		f := &list[i]
-		if f.Spec.History == nil || !verify.IsOpen(outcomeOf(f)) {
+		if f.Spec.History == nil {
 			continue
 		}
+
 		id := findings.IdentityOf(f)
 		for group := range history.Groups(f.Spec.History.Closed) {
-			if group.Outcome == candorv1alpha1.OutcomeStale && now.Sub(group.ClosedTime.Time) <= history.ReturnWindow {
-				dropped[id] = append(dropped[id], history.SplitIDs(group.IDs)...)
+			if group.Outcome != candorv1alpha1.OutcomeStale || now.Sub(group.ClosedTime.Time) > history.ReturnWindow {
+				continue
 			}
+
+			dropped := index[id]
+			if isUnconfirmedRemoval(f, &group.EntryDates) {
+				dropped.removed = append(dropped.removed, history.SplitIDs(group.IDs)...)
+			} else if verify.IsOpen(outcomeOf(f)) {
+				dropped.vanished = append(dropped.vanished, history.SplitIDs(group.IDs)...)
+			}
+			index[id] = dropped
 		}
 	}
-	return dropped
+	return index
+}
+
+// isUnconfirmedRemoval is false once the workload is gone, because no image is left to doubt.
+func isUnconfirmedRemoval(f *candorv1alpha1.Finding, d *candorv1alpha1.EntryDates) bool {
+	return history.IsUnconfirmedRemoval(&f.Spec, d) && outcomeOf(f) != candorv1alpha1.OutcomeWorkloadGone
 }
 
 // checkDropped records a gap if a searched ID is among those that t's reports have lost without a fix.
-func (s *run) checkDropped(t *containerReports, dropped []string) {
-	if i := slices.IndexFunc(dropped, s.query.matchesID); i >= 0 {
-		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.", dropped[i])
+func (s *run) checkDropped(t *containerReports, dropped droppedIDs) {
+	if i := slices.IndexFunc(dropped.removed, s.query.matchesID); i >= 0 {
+		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s. %s", dropped.removed[i], findings.UnconfirmedRemoval)
+	} else if i := slices.IndexFunc(dropped.vanished, s.query.matchesID); i >= 0 {
+		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.", dropped.vanished[i])
 	}
 }

@@ -33,7 +33,7 @@ type searchIndex struct {
 	// are complete, so these Findings cause no warning that a match may be missing.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
 	// dropped holds the IDs that have recently left each container's reports without a fix.
-	dropped map[findings.Identity][]string
+	dropped map[findings.Identity]droppedIDs
 	// previousImages maps each image to the Findings whose workloads have left it.
 	previousImages map[imageKey][]*candorv1alpha1.Finding
 	// unread holds the workloads whose scanner's reports were not read.

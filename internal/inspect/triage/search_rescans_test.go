@@ -56,6 +56,25 @@ func TestASearchIsIncompleteWhileAnAffectedImageAwaitsItsRescan(t *testing.T) {
 	}
 }
 
+func TestAnUnconfirmedRemovalIsNoPlainAllClear(t *testing.T) {
+	for _, outcome := range []candorv1alpha1.Outcome{candorv1alpha1.OutcomeStillPresent, candorv1alpha1.OutcomeResolved} {
+		for age, wantGaps := range map[time.Duration]int{time.Hour: 1, 30 * 24 * time.Hour: 0} {
+			g, f := NewWithT(t), newFinding("worker", "CRITICAL")
+			f.Spec.Source.Kind, f.Spec.Observed = "StatefulSet", outcome
+			dates := candorv1alpha1.EntryDates{Outcome: candorv1alpha1.OutcomeStale, Unconfirmed: true, ClosedTime: metav1.NewTime(scanTime.Add(-age))}
+			f.Spec.History = &candorv1alpha1.History{Closed: []candorv1alpha1.EntryGroup{{IDs: "CVE-2020-0001", EntryDates: dates}}}
+
+			_, gaps := search(t, "CVE-2020-0001", append(newWorker(time.Minute), f)...)
+			g.Expect(gaps).To(HaveLen(wantGaps))
+			g.Expect(gaps).NotTo(ContainElement(Not(ContainSubstring("unconfirmed"))))
+
+			fixed, warnings := NewIDQuery("CVE-2020-0001").AddHistory(nil, []candorv1alpha1.Finding{f})
+			g.Expect(fixed).To(BeEmpty())
+			g.Expect(warnings).To(ConsistOf(ContainSubstring("unconfirmed")))
+		}
+	}
+}
+
 func TestAReportCoversNothingAfterItsLifetime(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(readBasis(t, newWorker(11*time.Hour)...).IsComplete()).To(BeTrue())

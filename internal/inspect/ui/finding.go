@@ -45,6 +45,8 @@ type findingPage struct {
 	IsExplanationOutdated bool
 	// HasVanished is true if an ID on the page is Stale although the Finding is not.
 	HasVanished bool
+	// Removal explains the unconfirmed removals on the page, unless Ending does.
+	Removal string
 	// Command suppresses SuppressID. Both are empty unless the Finding has open, unsuppressed IDs.
 	SuppressID, Command string
 }
@@ -189,8 +191,12 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 	details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !matches(d) })
 	p.Entries = paginate(v, details, pageSize, v.newDetailRow).at("entries")
 	p.HasVanished = p.Ending == nil && slices.ContainsFunc(p.Entries.Rows, func(row detailRow) bool {
-		return row.Outcome == candorv1alpha1.OutcomeStale && !row.IsLastKnown
+		return row.Outcome == candorv1alpha1.OutcomeStale && !row.IsLastKnown && !row.IsUnconfirmed
 	})
+	isExplained := p.Ending != nil && p.Ending.IsUnconfirmed
+	if !isExplained && slices.ContainsFunc(p.Entries.Rows, func(row detailRow) bool { return row.IsUnconfirmed }) {
+		p.Removal = "A Stale ID has left with its image. " + findings.UnconfirmedRemoval
+	}
 	return p
 }
 

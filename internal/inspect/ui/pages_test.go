@@ -159,6 +159,20 @@ func TestAFindingExplainsAnIDThatHasVanished(t *testing.T) {
 	v.Expect(v.open("finding?name=shop/ledger").count("#vanished")).To(BeZero())
 }
 
+func TestAnOpenFindingExplainsAnUnconfirmedRemoval(t *testing.T) {
+	s := newSite(t)
+	f := s.run("lab", "sandbox", "sandbox:1", minor)
+	f.Spec.History.Closed = []candorv1alpha1.EntryGroup{group(fixed, 5, func(d *candorv1alpha1.EntryDates) {
+		d.Outcome, d.ClosedTime, d.Unconfirmed = candorv1alpha1.OutcomeStale, march(25), true
+	})}
+	v := visit(s)
+	page := v.open("finding?name=lab/sandbox")
+	v.Expect([]int{page.count("#removed"), page.count("#vanished")}).To(Equal([]int{1, 0}))
+
+	snapshot := load.Snapshot{Time: march(28).Time, Findings: []candorv1alpha1.Finding{*f}}
+	v.Expect(exportOf(t, snapshot, 20, 27).Notes).To(ContainElement(ContainSubstring("is unconfirmed, and counts as no fix")))
+}
+
 func TestTheNextPageOfContainersStartsAtThem(t *testing.T) {
 	s := newEmptySite(t)
 	for n := range pageSize + 1 {
