@@ -41,6 +41,7 @@ type alertPlanner struct{ *recipient }
 func (a alertPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	p.Messages = a.alertMessages(list)
 	p.checkWithin(alertInterval)
+	a.setExploitsStartTime(&p.Status)
 	if a.needsSummary() { // The first alerts stand for the summary, so only later changes to entries get an alert of their own.
 		a.setSummaryTimes(&p.Status)
 		return
@@ -79,7 +80,12 @@ func (a alertPlanner) judgeChanges(f tracked) verdict {
 	if isFirstChange && a.subscribesTo(candorv1alpha1.EventCreated) {
 		since = later(since, firstScanTime(f.Finding)) // the Finding's own alert announces its first entries
 	}
-	return a.combine(f, stateChange{reason: upToDate}, a.judgeEntries(f, since))
+
+	entries := a.judgeEntries(f, since)
+	if gained := a.findExploitGain(f.Finding, a.exploitsNotifiedUntil(f)); entries.event == "" && !gained.IsZero() {
+		entries = entryChange{candorv1alpha1.EventNewEntries, since, gained}
+	}
+	return a.combine(f, stateChange{reason: upToDate}, entries)
 }
 
 // recordAhead stores nothing, because each alert is resent anyway, and the history keeps the times of changes to entries.
@@ -92,7 +98,7 @@ func (a alertPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(a.windowDelay(pending)) || p.waits(a.stormDelay(pending, list)) {
 		return
 	}
-	a.addEvents(p, a.withDetails(p, pending))
+	a.addEvents(p, a.withNewExploits(p, a.withDetails(p, pending), list))
 }
 
 // alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within their

@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
@@ -25,7 +26,9 @@ type chatPlanner struct{ *recipient }
 
 func (c chatPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	if c.needsSummary() {
-		c.addFirstMessage(p, list)
+		if c.addEarlyExploits(p, list) {
+			c.addFirstMessage(p, list)
+		}
 		return
 	}
 	c.setStartTimes(&p.Status)
@@ -83,6 +86,8 @@ func (c chatPlanner) judgeHistory(f tracked) entryChange {
 	isOpenForSink := c.whyUncounted(f) == noReason
 	bringsOlderIDs := c.isNewToSink(f) && isOpenForSink
 	hidden := hiddenExploitTime(f.Finding)
+	// The cache does not show which change was the removal. The removal that ends a Finding has its Resolved event.
+	mayHaveRemoval := f.Spec.Tracking.UnconfirmedRemoval && f.current.isOpen() && EntriesTime(f.Finding).After(since)
 	switch latest := c.entryTimesSince(f.Finding, since); {
 	case latest.gained.After(since) && receivesGains:
 		return entryChange{candorv1alpha1.EventNewEntries, since, latest.gained}
@@ -94,6 +99,8 @@ func (c chatPlanner) judgeHistory(f tracked) entryChange {
 		return entryChange{candorv1alpha1.EventNewEntries, since, hidden}
 	case bringsOlderIDs && c.subscribesTo(candorv1alpha1.EventNewEntries): // the CVEs are old, but the channel has never seen this workload
 		return entryChange{candorv1alpha1.EventNewEntries, since, f.Status.LastChangeTime.Time}
+	case mayHaveRemoval && c.subscribesTo(candorv1alpha1.EventResolved):
+		return entryChange{candorv1alpha1.EventEntriesFixed, since, EntriesTime(f.Finding)}
 	default:
 		return entryChange{}
 	}
@@ -206,7 +213,7 @@ func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
 	// A Finding without a report waits for no scan, so many of them can reopen in one pass, each with its own exploits and deadlines.
 	// Likewise, an upgrade ends all Findings with an unconfirmed removal at once.
 	inOnePass := slices.DeleteFunc(slices.Clone(pending), func(e pendingEvent) bool {
-		return !e.source.Spec.Tracking.Unscanned && !e.source.Spec.Tracking.UnconfirmedRemoval
+		return !e.source.Spec.Tracking.Unscanned && !history.EndedUnconfirmed(&e.source.Spec)
 	})
 	if p.waits(c.stormDelay(inOnePass, list)) {
 		return

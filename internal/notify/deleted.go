@@ -4,16 +4,23 @@
 package notify
 
 import (
+	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // A deleted namespace takes its Findings with it, so none of them can show that its workload is gone. A program may have a ticket for each.
 // The controller therefore keeps the result of EndDeleted in memory, and the program receives the same event as for a deleted workload.
+// A restart loses that memory. The program then receives only the namespace's name, from the records of its ClusterSignalPolicy.
+
+// maxRecordDelay is the time within which a manager that has started records the namespaces that were deleted while it was down.
+const maxRecordDelay = 10 * time.Minute
 
 // EndDeleted returns a small copy of a deleted Finding that has ended with its workload, or nil if the Finding stood for none.
 func EndDeleted(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Finding {
@@ -65,4 +72,58 @@ func (g programPlanner) addEnds(p *Plan) {
 		pending[i].Inherited = isInheritedAndGone(pending[i].source)
 	}
 	g.addEvents(p, pending)
+}
+
+// addDeletedNamespaces names the namespaces whose Resolved events a restart may have lost. It only records the others, once their events
+// are delivered.
+func (g programPlanner) addDeletedNamespaces(p *Plan, list []*candorv1alpha1.Finding) {
+	if !g.subscribesTo(candorv1alpha1.EventResolved) {
+		return
+	}
+
+	notified := g.status.DeletedNamespacesTime.Time
+	if !isPast(g.status.DeletedNamespacesTime, g.now) { // An upgrade must not name the deletions that an earlier version has seen.
+		notified = later(g.status.SummaryTime.Time, g.WatchedSince.Add(-maxRecordDelay))
+	}
+
+	var missed []sinkformat.DeletedNamespace
+	var key []string
+	var last time.Time
+	awaitsEvents := len(g.Deleted) > 0
+	for _, record := range g.Namespaces {
+		end := record.EndTime.Time
+		if !end.After(notified) || end.After(g.now) {
+			continue
+		}
+
+		last = later(last, end)
+		if end.Before(g.WatchedSince.Add(maxRecordDelay)) {
+			missed = append(missed, sinkformat.DeletedNamespace{Name: record.Name, Time: end.UTC()})
+			key = append(key, record.Name, formatTime(end))
+			continue
+		}
+		awaitsEvents = awaitsEvents || slices.ContainsFunc(list, func(f *candorv1alpha1.Finding) bool {
+			return f.Namespace == record.Name && f.CreationTimestamp.Time.Before(end)
+		})
+	}
+	if last.IsZero() {
+		return
+	}
+
+	// With a stored time, the deletions stay pending through an outage of the sink and another restart.
+	p.Status.DeletedNamespacesTime = metav1.NewTime(notified)
+	switch {
+	case p.waits(timeRemaining(last, changingRecheck, g.now)):
+		// Stored times have whole seconds, so another deletion can still get the same one.
+	case len(missed) > 0:
+		slices.SortFunc(missed, func(a, b sinkformat.DeletedNamespace) int {
+			return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Name, b.Name))
+		})
+		m := g.newMessage(sinkformat.KindDeletedNamespaces, slices.Sorted(slices.Values(key))...)
+		m.DeletedNamespaces = missed
+		m.receipt.DeletedNamespacesTime = metav1.NewTime(missed[len(missed)-1].Time)
+		p.add(m)
+	case !awaitsEvents:
+		p.Status.DeletedNamespacesTime = metav1.NewTime(last)
+	}
 }

@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,6 +21,9 @@ import (
 
 // This file counts for the digests of chat and programs. Alertmanager receives none. Both use buildDigest, but only programs use
 // countEntries: chat counts its IDs in overview.go. Each planner's addDigest decides whether a digest is sent.
+
+// maxRemovedIDs is the maximum number of IDs that a program's digest names for one Finding's unconfirmed removal.
+const maxRemovedIDs = 25
 
 // buildDigest counts the selected Findings that meet the sink's minimum severity. Only Summary counts suppressed ones. The counts
 // by outcome are current totals, so Resolved includes Findings that ended before since. Changes covers the time after since, and has at
@@ -57,8 +61,8 @@ func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.T
 	return d
 }
 
-// countEntries sets d.Entries to the IDs that are new or fixed after since, and those that are overdue now. If a Finding could not be
-// read, it sets nothing, and returns false.
+// countEntries sets d.Entries to the IDs that are new or fixed after since, and those that are overdue now. It also sets d.Removals. If a
+// Finding could not be read, it sets nothing, and returns false.
 func (r *recipient) countEntries(d *sinkformat.Digest, list []*candorv1alpha1.Finding, since time.Time) bool {
 	isOverdue := func(f *candorv1alpha1.Finding) bool {
 		return meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
@@ -69,6 +73,7 @@ func (r *recipient) countEntries(d *sinkformat.Digest, list []*candorv1alpha1.Fi
 	})
 
 	var counts sinkformat.EntryCounts
+	var removals []sinkformat.Removal
 	counter := occurrenceCounter{shared: r.findSharedContainers(list), counted: sets.New[occurrence]()}
 	isComplete := r.forAll(counted, func(f *candorv1alpha1.Finding) bool {
 		whole, isRead := r.ReadFinding(f)
@@ -77,6 +82,7 @@ func (r *recipient) countEntries(d *sinkformat.Digest, list []*candorv1alpha1.Fi
 		}
 		h, policies := whole.Spec.History, r.Policies.For(findings.IdentityOf(f))
 		viewer := r.viewerOf(f)
+		var removed []string
 		for _, item := range slices.Concat(history.OpenEntries(h), history.ClosedEntries(h)) {
 			if !viewer.current(item).isSelected {
 				continue
@@ -91,18 +97,33 @@ func (r *recipient) countEntries(d *sinkformat.Digest, list []*candorv1alpha1.Fi
 			if item.IsFixed() && item.ClosedTime.After(since) {
 				counter.add(&counts.Fixed, f, item.ID)
 			}
+			if item.Unconfirmed && item.ClosedTime.After(since) {
+				removed = append(removed, findings.Clean(item.ID, findings.MaxName))
+			}
 			due := deadline.PeriodForItem(policies, f, item).Due
 			isOpen, isPastDue := item.Outcome == "", !due.IsZero() && !r.now.Before(due)
 			if isOpen && isPastDue && isOverdue(f) {
 				counter.add(&counts.Overdue, f, item.ID)
 			}
 		}
+		if len(removed) > 0 {
+			removals = append(removals, sinkformat.Removal{
+				Namespace: f.Namespace, Finding: f.Name, IDs: removed[:min(len(removed), maxRemovedIDs)], Total: len(removed),
+			})
+		}
 		return true
 	})
-	if isComplete {
-		d.Entries = &counts
+	if !isComplete {
+		return false
 	}
-	return isComplete
+
+	slices.SortFunc(removals, func(a, b sinkformat.Removal) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding))
+	})
+	d.Entries = &counts
+	d.Removals = removals[:min(len(removals), maxEvents)]
+	d.OmittedRemovals = len(removals) - len(d.Removals)
+	return true
 }
 
 // occurrenceCounter counts an ID once in a container, even if two scanners report it.

@@ -21,6 +21,7 @@
 // Read program.go first, with state.go and events.go. updates.go has the messages about image updates, and alarms.go those about
 // failed rollouts. For chat, continue with news.go and judge.go for the messages that are sent at once, daily.go and overview.go for the
 // daily ones, and followups.go for the endings of updates.
+// new_exploits.go has the exploits that do not wait for a summary, and exploit_alerts.go those for which Alertmanager can page.
 //
 // # Terms
 //

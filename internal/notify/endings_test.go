@@ -9,6 +9,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -38,6 +39,62 @@ func TestAnUnconfirmedRemovalWaitsForTheDailyMessageWhileOtherWorkloadsHaveTheID
 	s.moveToCleanImage("web")
 	s.Expect(s.deliver()).To(ConsistOf("CVE-1 Unconfirmed"))
 	s.Expect(s.deliverAfter(day)).To(BeEmpty())
+}
+
+func TestAnUnconfirmedRemovalIsAnnouncedBesideALibrary(t *testing.T) {
+	const library = "CVE-2 HIGH net"
+	forChatAndPrograms(t, func(s *scanner) {
+		s.summarize("web", "CVE-1 CRITICAL exploited", library, "CVE-3 HIGH net")
+		s.moveToMinimalImage("web", library, "CVE-3 HIGH net")
+		s.expect("CVE-1 Unconfirmed", "")
+
+		s.scan("web", library).Spec.Tracking.UnconfirmedRemoval = true
+		s.expect("", "") // A rescan that misses a library's ID is no removal.
+
+		s.target.DigestInterval = day
+		s.Expect(s.deliverAfter(day)).To(BeEmpty())
+		if s.target.Sink.Type == candorv1alpha1.SinkWebhook {
+			s.Expect(s.bodies).To(HaveExactElements(ContainSubstring(
+				`"unconfirmedRemovals":[{"namespace":"team-a","finding":"web","ids":["CVE-1"],"total":1}]`)))
+			s.deliverAfter(day)
+			s.Expect(s.bodies[1]).NotTo(ContainSubstring("unconfirmedRemovals"))
+		}
+	})
+}
+
+func TestAProgramLearnsOfANamespaceWhoseEventsARestartMayHaveLost(t *testing.T) {
+	deleted := func(name string, at time.Time) candorv1alpha1.NamespaceRecord {
+		return candorv1alpha1.NamespaceRecord{Name: name, TimeSpan: candorv1alpha1.TimeSpan{EndTime: metav1.NewTime(at)}}
+	}
+	for _, format := range []sinkserver.Format{sinkserver.Webhook, sinkserver.CloudEvents} {
+		l := newTimeline(t, format, withEvents(candorv1alpha1.EventResolved))
+		restart := func() { l.now = l.now.Add(time.Hour); l.target.WatchedSince = l.now }
+		restart()
+		l.target.Namespaces = []candorv1alpha1.NamespaceRecord{{Name: "alive"}, deleted("before-the-upgrade", noon)}
+		l.deliver()
+		l.Expect(l.target.Policy.Status.Sinks[0].DeletedNamespacesTime).To(BeZero())
+
+		restart()
+		l.target.Namespaces = append(l.target.Namespaces, deleted("retired", l.now))
+		l.deliver()
+		l.Expect(l.bodies).To(HaveExactElements(ContainSubstring(`"events":[],"deletedNamespaces":[{"name":"retired","time":"2026-03-01T14:02:00Z"}]`)))
+
+		l.now = l.now.Add(time.Hour)
+		l.target.Namespaces = append(l.target.Namespaces, deleted("watched", l.now))
+		l.deliver()
+		restart()
+		l.deliver()
+		l.Expect(l.bodies).To(HaveLen(1), "a running manager sends Resolved instead")
+
+		l.now = l.now.Add(time.Hour)
+		l.target.Namespaces = append(l.target.Namespaces, deleted("team-a", l.now))
+		l.target.Deleted = []*candorv1alpha1.Finding{EndDeleted(newFinding("f", "HIGH", withNotifiedState("HIGH/0")), l.now)}
+		l.target.Policy.Status.Sinks[0] = l.target.Plan(nil, l.now.Add(time.Minute)).Status // The sink is down.
+		l.target.Deleted = nil
+		restart()
+		l.deliver()
+		l.Expect(l.bodies[1:]).To(HaveExactElements(ContainSubstring(`"deletedNamespaces":[{"name":"team-a"`)))
+	}
 }
 
 func TestAnUpgradeEndsStaleFindingsWithOneMessage(t *testing.T) {

@@ -165,33 +165,40 @@ func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkforma
 	viewer := r.viewerOf(f)
 	var changes []sinkformat.EntryChange
 	for _, item := range latestItems(f.Spec.History) {
-		change, changed := viewer.changeSince(item, e.entriesSince, isWanted)
-		if change == "" {
-			continue
+		if change, changed := viewer.changeSince(item, e.entriesSince, isWanted); change != "" {
+			changes = append(changes, r.describeEntry(e, viewer, reported, item, change, changed))
 		}
-		c := sinkformat.EntryChange{
-			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: viewer.current(item).rank.Severity(),
-			Findings: []sinkformat.EntryFinding{{
-				Namespace: e.Namespace, Finding: e.Finding, Resource: e.Resource, Owner: e.Owner,
-				Key: hash(string(f.UID), r.policyID(), r.Sink.Name, item.ID, formatTime(changed)),
-			}},
-		}
-		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") { // A policy report can repeat a CVE as a failed check.
-			c.URL = r.Page.Vulnerability(c.ID)
-		}
-		// The Finding also supplies the exploit, because a held ID is in no report, and a report newer than f can lack an open ID.
-		c.Exploited = item.IsExploited(viewer.exploited) && !item.IsFixed()
-		for _, entry := range reported[history.Key(item.ID)] {
-			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
-			c.Title = titleOf(f, entry)
-			if short := findings.TruncateEntry(entry); short.Package != "" {
-				c.AddPackages(sinkformat.Package{Name: short.Package, InstalledVersion: short.InstalledVersion, FixedVersion: short.FixedVersion})
-			}
-		}
-		changes = append(changes, c)
 	}
 	slices.SortFunc(changes, sinkformat.CompareChanges)
 	return changes
+}
+
+// describeEntry returns a change to one ID of e's Finding. reported has the entries of the Finding's reports, by history.Key.
+func (r *recipient) describeEntry(
+	e *pendingEvent, viewer viewer, reported map[string][]findings.Entry, item history.Item, change candorv1alpha1.Change, changed time.Time,
+) sinkformat.EntryChange {
+	f := e.source
+	c := sinkformat.EntryChange{
+		ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: viewer.current(item).rank.Severity(),
+		Findings: []sinkformat.EntryFinding{{
+			Namespace: e.Namespace, Finding: e.Finding, Resource: e.Resource, Owner: e.Owner,
+			Key: hash(string(f.UID), r.policyID(), r.Sink.Name, item.ID, formatTime(changed)),
+		}},
+	}
+	if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") { // A policy report can repeat a CVE as a failed check.
+		c.URL = r.Page.Vulnerability(c.ID)
+	}
+
+	// The Finding also supplies the exploit, because a held ID is in no report, and a report newer than f can lack an open ID.
+	c.Exploited = item.IsExploited(viewer.exploited) && !item.IsFixed()
+	for _, entry := range reported[history.Key(item.ID)] {
+		c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
+		c.Title = titleOf(f, entry)
+		if short := findings.TruncateEntry(entry); short.Package != "" {
+			c.AddPackages(sinkformat.Package{Name: short.Package, InstalledVersion: short.InstalledVersion, FixedVersion: short.FixedVersion})
+		}
+	}
+	return c
 }
 
 func (d Details) entriesByKey() map[string][]findings.Entry {

@@ -50,7 +50,7 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	case item.IsFixed():
 		// The sink does not receive this fix, and no other change to a fixed ID matters.
 		return ""
-	case isUnconfirmedRemoval(c.finding, item):
+	case history.IsUnconfirmedRemoval(&c.finding.Spec, &item.EntryDates):
 		return c.removalOf(item)
 	case !c.viewer.isRecent(item):
 		// After an outage of over 7 days, an ID that came and went is no longer worth announcing as new.
@@ -143,11 +143,6 @@ func (c comparison) isUnsuppressed(item history.Item) bool {
 	// The position of a Finding that is new to the sink has no time, so the change of owner or else the first scan replaces it.
 	_, reassigned := ownerChange(c.finding)
 	return item.SuppressionTime.After(cmp.Or(c.notified.time, reassigned, c.finding.Spec.History.StartTime.Time))
-}
-
-// isUnconfirmedRemoval reports whether an item of f has left with its image, without a proof of its fix.
-func isUnconfirmedRemoval(f *candorv1alpha1.Finding, item history.Item) bool {
-	return f.Spec.Tracking.UnconfirmedRemoval && item.Outcome == candorv1alpha1.OutcomeStale
 }
 
 // removalOf returns NewsUnconfirmed for an unconfirmed removal, which counts as a Resolved event. An old removal is no news.

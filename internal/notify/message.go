@@ -202,6 +202,7 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.DeadlinesTime = cmp.Or(m.receipt.DeadlinesTime, status.DeadlinesTime)
 	status.FixesStartTime = cmp.Or(m.receipt.FixesStartTime, status.FixesStartTime)
 	status.ChecksStartTime = cmp.Or(m.receipt.ChecksStartTime, status.ChecksStartTime)
+	status.DeletedNamespacesTime = cmp.Or(m.receipt.DeletedNamespacesTime, status.DeletedNamespacesTime)
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
 	status.NotifiedSteps = m.recordSteps(status.NotifiedSteps)

@@ -12,13 +12,16 @@ import (
 // programPlanner serves Webhook and CloudEvents sinks. A program tracks each Finding, so it receives one event for each changed Finding.
 type programPlanner struct{ *recipient }
 
-// plan adds no event about a Finding until the sink has its summary. Target.Plan adds the messages about image updates afterward.
+// plan adds only new exploits until the sink has its summary. Target.Plan adds the messages about image updates afterward.
 func (g programPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	if g.needsSummary() {
-		g.addSummary(p, list)
+		if g.addEarlyExploits(p, list) {
+			g.addSummary(p, list)
+		}
 		return
 	}
 	g.addEnds(p)
+	g.addDeletedNamespaces(p, list)
 	g.addChanges(p, list)
 	g.addBudget(p)
 	g.addDigest(p, list)

@@ -99,6 +99,13 @@ func (s *scanner) moveToCleanImage(name string) {
 	s.change(f, withOutcome(candorv1alpha1.OutcomeResolved))
 }
 
+// moveToMinimalImage scans an image that has only the given libraries, so that the removal of the other IDs is unconfirmed.
+func (s *scanner) moveToMinimalImage(name string, libraries ...string) {
+	f := s.scan(name, libraries...)
+	s.histories[name].Closed[0].Unconfirmed = true
+	f.Spec.Tracking.UnconfirmedRemoval = true
+}
+
 // release scans a new image.
 func (s *scanner) release(name string, entries ...string) {
 	s.apply(name, candorv1alpha1.OutcomeResolved, parseEntries(entries))

@@ -24,6 +24,8 @@ type NewsMemory struct {
 	byFinding map[types.UID]recollection
 	// behindSince is the time since which some Finding's status has lagged behind its deadline.
 	behindSince time.Time
+	// backlog holds the time of each Finding's latest gain that was no new exploit, while a sink of any kind awaits its summary.
+	backlog map[types.UID]time.Time
 }
 
 // recollection is what a sink knows from one version of a Finding.
@@ -46,7 +48,7 @@ func versionOf(f *candorv1alpha1.Finding, notified position) version {
 	changed := EntriesTime(f).Unix()
 	return version{
 		history: changed, notified: min(notified.time.Unix(), changed), start: notified.start.Unix(),
-		due: f.Status.DueTime.Unix(), isNew: notified.isNew, isRemoved: f.Spec.Tracking.UnconfirmedRemoval,
+		due: f.Status.DueTime.Unix(), isNew: notified.isNew, isRemoved: history.EndedUnconfirmed(&f.Spec),
 	}
 }
 
@@ -225,7 +227,7 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, notified position) recolle
 		}
 		key := standing{isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(), closedTime: item.ClosedTime.Time}
 		key.isSuppressed = item.Suppressed
-		key.isRemoved = isUnconfirmedRemoval(f, item)
+		key.isRemoved = history.IsUnconfirmedRemoval(&f.Spec, &item.EntryDates)
 		if v.current(item).isSelected {
 			key.notified = v.notifiedView(item, notified)
 			key.period = deadline.PeriodForItem(policies, f, item)

@@ -83,6 +83,10 @@ type Target struct {
 	ExploitOutages exploits.Outages
 	// Deleted holds the results of EndDeleted for the Findings of deleted namespaces.
 	Deleted []*candorv1alpha1.Finding
+	// Namespaces holds a ClusterSignalPolicy's status.namespaceRecords.items.
+	Namespaces []candorv1alpha1.NamespaceRecord
+	// WatchedSince is the time since which the manager has seen each deletion of a Finding.
+	WatchedSince time.Time
 	// Updates holds the ImageUpdates for the sink's owners.
 	Updates []candorv1alpha1.ImageUpdate
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.

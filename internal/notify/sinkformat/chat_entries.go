@@ -34,6 +34,7 @@ var changeNames = map[candorv1alpha1.Change]struct{ title, verb string }{
 	candorv1alpha1.ChangeEscalated:    {"more severe", "became more severe in"},
 	candorv1alpha1.ChangeFixAvailable: {"now fixable", "can now be fixed in"},
 	candorv1alpha1.ChangeFixed:        {"fixed", "was fixed in"},
+	ChangeExploited:                   {"exploited", "affects"},
 }
 
 // isCoveredByEntries reports whether the lines about e's entries say everything about e.

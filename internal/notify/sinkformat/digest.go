@@ -38,6 +38,9 @@ type Digest struct {
 	Changes map[candorv1alpha1.EventType]int `json:"changes"`
 	// Entries counts the IDs in the Findings. It is nil for chat, and if Omitted names it.
 	Entries *EntryCounts `json:"entryCounts,omitempty"`
+	// Removals lists the unconfirmed removals since the previous digest, and OmittedRemovals counts the rest. They come with Entries.
+	Removals        []Removal `json:"unconfirmedRemovals,omitempty"`
+	OmittedRemovals int       `json:"omittedRemovals,omitempty"`
 	// Omitted lists the keys that are missing because Candor could not read the Findings in time.
 	Omitted []string `json:"omitted,omitempty"`
 	// LLMUsage is the LLM usage in the current budget window. That window can differ from the digest period.
@@ -54,6 +57,15 @@ type EntryCounts struct {
 	Overdue int `json:"overdue"`
 }
 
+// Removal names the IDs that have left one Finding with an unconfirmed removal.
+type Removal struct {
+	Namespace string `json:"namespace"`
+	Finding   string `json:"finding"`
+	// IDs lists the most severe of the Total.
+	IDs   []string `json:"ids"`
+	Total int      `json:"total"`
+}
+
 // ExhaustedBudget describes the LLM usage of a namespace whose budget is exhausted.
 type ExhaustedBudget struct {
 	ExhaustedTime time.Time `json:"exhaustedTime"`
@@ -65,7 +77,7 @@ func (d *Digest) isEmpty() bool { return d.Open == 0 && d.Stale == 0 && !d.hasCh
 func (d *Digest) hasChanges() bool {
 	hasUsedLLM := d.LLMUsage != nil && d.LLMUsage.Calls > 0
 	hasEntries := d.Entries != nil && *d.Entries != EntryCounts{}
-	return len(d.Changes) > 0 || hasEntries || len(d.Omitted) > 0 || hasUsedLLM
+	return len(d.Changes) > 0 || hasEntries || len(d.Removals) > 0 || len(d.Omitted) > 0 || hasUsedLLM
 }
 
 func (b *ExhaustedBudget) describe() section {

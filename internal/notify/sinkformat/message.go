@@ -33,6 +33,8 @@ const (
 	KindGreeting Kind = "Greeting"
 	// KindUpdates has proposed image updates, or alarms. A program that knows only the former finds an empty list of them.
 	KindUpdates Kind = "Updates"
+	// KindDeletedNamespaces stands for the Resolved events that a program may have missed, because the manager was down.
+	KindDeletedNamespaces Kind = "DeletedNamespaces"
 	// KindAlerts has the alerts that stand for Findings, budgets and alarms in Alertmanager.
 	KindAlerts Kind = "Alerts"
 )
@@ -61,6 +63,9 @@ type Message struct {
 	Alerts  []Alert
 	Updates []Update
 	Alarms  []Alarm
+
+	// DeletedNamespaces is set for KindDeletedNamespaces.
+	DeletedNamespaces []DeletedNamespace
 
 	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
 	News []NewsLine
@@ -93,7 +98,7 @@ func (m Message) IsEmpty() bool {
 	case KindDigest:
 		return len(m.Events) == 0 && (m.Digest == nil || m.Digest.isEmpty())
 	case KindEntries:
-		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries) > 0 })
+		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries)+len(e.NewExploits) > 0 })
 	case KindEvents: // the first of several messages has the news about all events
 		return !slices.ContainsFunc(m.Events, func(e Event) bool { return !e.IsInNews })
 	default:
@@ -149,6 +154,8 @@ type Event struct {
 	// Entries lists the changed IDs, and OmittedEntries counts the rest.
 	Entries        []EntryChange `json:"-"`
 	OmittedEntries int           `json:"-"`
+	// NewExploits lists the exploits that are new to an Alertmanager sink. Each becomes an alert of its own.
+	NewExploits []EntryChange `json:"-"`
 	// EntriesUpgrade describes the first step of the plan that concerns the changed IDs.
 	EntriesUpgrade string `json:"-"`
 	// IsInNews is true if the message's News says everything about the event.
@@ -158,6 +165,12 @@ type Event struct {
 // IsAboutEntries reports whether only the Finding's entries have changed.
 func (e Event) IsAboutEntries() bool {
 	return e.Type == candorv1alpha1.EventNewEntries || e.Type == candorv1alpha1.EventFixAvailable || e.Type == candorv1alpha1.EventEntriesFixed
+}
+
+// DeletedNamespace is a namespace whose Findings from before Time have ended.
+type DeletedNamespace struct {
+	Name string    `json:"name"`
+	Time time.Time `json:"time"`
 }
 
 // Resource identifies the resource that a Finding refers to.

@@ -51,7 +51,7 @@ var sinkFormats = map[candorv1alpha1.SinkType]Format{
 		http.StatusUnauthorized: teamsDenied, http.StatusForbidden: teamsDenied,
 	}},
 	candorv1alpha1.SinkEmail: {encode: asAny(Message.Email), IsChat: true},
-	candorv1alpha1.SinkAlertmanager: {encode: asAny(Message.alertsBody), IsStateless: true, HasReplicas: true, path: "/api/v2/alerts", advice: map[int]string{
+	candorv1alpha1.SinkAlertmanager: {encode: asAny(Message.alertsWithExploits), IsStateless: true, HasReplicas: true, path: "/api/v2/alerts", advice: map[int]string{
 		http.StatusNotFound: "Set the URL to Alertmanager's base URL, including its route prefix if it has one.",
 	}},
 }

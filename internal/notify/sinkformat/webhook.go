@@ -46,6 +46,13 @@ func (m Message) webhookBody() any {
 			Updates []Update    `json:"updates"`
 			Alarms  []alarmBody `json:"alarms,omitempty"`
 		}{header, append([]Update{}, m.Updates...), m.alarmBodies()}
+	case m.Kind == KindDeletedNamespaces:
+		header.Kind = KindEvents // A program can reject a kind that was added after it was written.
+		return struct {
+			webhookHeader
+			Events            []Event            `json:"events"`
+			DeletedNamespaces []DeletedNamespace `json:"deletedNamespaces"`
+		}{header, []Event{}, m.DeletedNamespaces}
 	case m.Kind == KindEntries:
 		return struct {
 			webhookHeader

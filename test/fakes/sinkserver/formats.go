@@ -102,6 +102,7 @@ func (r *Request) parseWebhook() error {
 		Kind, Policy, Key string
 		Namespace         *string // absent in the messages of a ClusterSignalPolicy
 		Events            []json.RawMessage
+		DeletedNamespaces []json.RawMessage
 	}
 	if err := json.Unmarshal(r.Body, &message); err != nil {
 		return err
@@ -114,7 +115,8 @@ func (r *Request) parseWebhook() error {
 	r.Kind = message.Kind
 	r.require(message.Namespace == nil || *message.Namespace != "", "empty namespace")
 	r.require(message.Kind != "" && message.Policy != "" && message.Key == r.Key(), "incomplete message")
-	r.require((message.Kind == "Events") == (len(message.Events) > 0), "%d events in a message of kind %s", len(message.Events), message.Kind)
+	events := len(message.Events) + len(message.DeletedNamespaces)
+	r.require((message.Kind == "Events") == (events > 0), "%d events in a message of kind %s", events, message.Kind)
 	return nil
 }
 

@@ -181,6 +181,38 @@ var _ = Describe("Notifications", func() {
 		Expect(resolved).To(ConsistOf(ended.Name))
 	})
 
+	It("tell a program once about a namespace that was deleted while the manager was down", Label("scenario"), func(ctx SpecContext) {
+		p := NewPlatform(ctx, []string{"trivy"})
+		inbox := &Team{Name: p.Name}
+		p.Update(ctx, func(spec *ClusterPolicySpec) {
+			spec.Sinks = []candorv1alpha1.Sink{p.Admin.NewSink(ctx, candorv1alpha1.SinkWebhook, inbox.Name)}
+			spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventCreated, candorv1alpha1.EventResolved}
+		})
+		p.Admin.AllowSecrets(ctx, inbox.Name)
+		retired := p.AddTeam(ctx)
+		retired.Scan(ctx, "batch", builder.Vulnerabilities(1, "HIGH"))
+		Settle(ctx)
+		p.WaitForStatus(ctx, HaveCondition(candorv1alpha1.ConditionNotifying, candorv1alpha1.ReasonDelivering))
+		StepClock(ctx, time.Minute)
+
+		Manager.Stop()
+		Expect(Cluster.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: retired.Name}})).To(Succeed())
+		Expect(Cluster.Client.Delete(ctx, retired.Finding(ctx, "batch")())).To(Succeed())
+		StartManager(ctx)
+		for range 2 {
+			Settle(ctx)
+			StepClock(ctx, time.Minute)
+			StepClock(ctx, time.Minute)
+
+			count := 0
+			for _, r := range inbox.Notifications(sinkserver.Webhook)() {
+				count += strings.Count(string(r.Body), `{"name":"`+retired.Name+`","time"`)
+			}
+			Expect(count).To(Equal(1))
+			RestartManager(ctx)
+		}
+	})
+
 	It("tell a program about a namespace that is deleted with the sink's policy and Secret", func(ctx SpecContext) {
 		t := NewTeam(ctx)
 		t.AddSinks(ctx, candorv1alpha1.SinkWebhook)

@@ -318,6 +318,11 @@ func (r *Reconciler) newDelivery(
 		return containers, err == nil
 	}
 	target.Scanner = r.newScanner(ctx, p, governs, list)
+	if p.cluster != nil {
+		target.Namespaces = p.cluster.Status.NamespaceRecords.Items
+		r.electionTime.CompareAndSwap(0, now.Unix()) // The first check can precede the runnable that sets the time.
+		target.WatchedSince = time.Unix(r.electionTime.Load(), 0)
+	}
 	plan := target.Plan(list, now)
 	d := &delivery{
 		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,

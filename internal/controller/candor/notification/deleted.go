@@ -34,7 +34,8 @@ const (
 )
 
 // deletedFindings holds the results of notify.EndDeleted that one sink has yet to receive. A restart loses them, because only a finalizer
-// could keep a Finding, and that would block the deletion of its namespace. The zero value is ready for concurrent use.
+// could keep a Finding, and that would block the deletion of its namespace. The sink of a ClusterSignalPolicy then receives the namespace's
+// name instead. The zero value is ready for concurrent use.
 type deletedFindings struct {
 	mu    sync.Mutex
 	byUID map[types.UID]*candorv1alpha1.Finding

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -86,9 +87,22 @@ var policyChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	hasChanged := func(condition string) bool {
 		return conditionStatus(before, condition) != conditionStatus(after, condition)
 	}
-	return before.Generation != after.Generation ||
+	return before.Generation != after.Generation || !lastDeletion(e.ObjectOld).Equal(lastDeletion(e.ObjectNew)) ||
 		hasChanged(candorv1alpha1.ConditionProviderAvailable) || hasChanged(candorv1alpha1.ConditionBudgetExhausted)
 }}
+
+// lastDeletion returns the latest time at which a ClusterSignalPolicy has recorded the deletion of a namespace, or the zero time.
+func lastDeletion(o client.Object) time.Time {
+	var last time.Time
+	if p, isCluster := o.(*candorv1alpha1.ClusterSignalPolicy); isCluster {
+		for _, record := range p.Status.NamespaceRecords.Items {
+			if record.EndTime.After(last) {
+				last = record.EndTime.Time
+			}
+		}
+	}
+	return last
+}
 
 func asSignalPolicy(o client.Object) *candorv1alpha1.SignalPolicy {
 	if p, isCluster := o.(*candorv1alpha1.ClusterSignalPolicy); isCluster {
