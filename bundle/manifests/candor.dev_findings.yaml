@@ -779,6 +779,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        unconfirmed:
+                          description: |-
+                            unconfirmed is true if the entry has left with its image, but the scanner may not have read the new image's system packages. This
+                            field is set only if the outcome is Stale.
+                          type: boolean
                         unrated:
                           description: unrated is true if the severity comes from
                             a policy, because the scanner has not rated the entry
@@ -1086,6 +1091,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        unconfirmed:
+                          description: |-
+                            unconfirmed is true if the entry has left with its image, but the scanner may not have read the new image's system packages. This
+                            field is set only if the outcome is Stale.
+                          type: boolean
                         unrated:
                           description: unrated is true if the severity comes from
                             a policy, because the scanner has not rated the entry
@@ -1541,8 +1551,8 @@ spec:
                     type: object
                   unconfirmedRemoval:
                     description: |-
-                      unconfirmedRemoval is true if the Finding was resolved by an image whose report has no entry for a system package, so that the
-                      scanner may not have read those packages. The removed entries have the outcome Stale, and count as no fix.
+                      unconfirmedRemoval is true if the Finding has lost entries since it last opened, to an image whose report has no entry for a system
+                      package. The scanner may not have read those packages, so the removed entries have the outcome Stale, and count as no fix.
                     type: boolean
                   unfixedRules:
                     description: unfixedRules records the rules that were closed without

@@ -3504,6 +3504,12 @@ spec:
                       internal to Candor.
                     maxLength: 64
                     type: string
+                  fixableHash:
+                    description: fixableHash lets Candor detect that the search is
+                      older than a vulnerability that has a fix. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
                   inputsHash:
                     description: inputsHash lets Candor detect that the settings have
                       changed. The format is internal to Candor.

@@ -1339,6 +1339,19 @@ spec:
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: atomic
+                    deletedNamespacesTime:
+                      description: |-
+                        deletedNamespacesTime is the time up to which a Webhook or CloudEvents sink of a ClusterSignalPolicy has been notified of deleted
+                        namespaces. This field is unset until a namespace is deleted.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    exploitsStartTime:
+                      description: exploitsStartTime is the time from which an Alertmanager
+                        sink receives an alert for each new exploit.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     fixesStartTime:
                       description: fixesStartTime is the time from which a chat or
                         Email sink that receives Resolved is notified of each fixed
