@@ -158,6 +158,7 @@ func (s *run) checkDropped(t *containerReports, dropped droppedIDs) {
 	if i := slices.IndexFunc(dropped.removed, s.query.matchesID); i >= 0 {
 		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s. %s", dropped.removed[i], findings.UnconfirmedRemoval)
 	} else if i := slices.IndexFunc(dropped.vanished, s.query.matchesID); i >= 0 {
-		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.", dropped.vanished[i])
+		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.",
+			dropped.vanished[i])
 	}
 }
