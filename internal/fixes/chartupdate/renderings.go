@@ -31,6 +31,9 @@ type rendering struct {
 	missing *render.Chart
 	// failure is set if the same inputs would fail again.
 	failure *render.Error
+	// reads has what the search had read in commit when the rendering ended.
+	commit string
+	reads  render.ReadSet
 }
 
 // usedChart is a chart that a rendering requested.
@@ -77,14 +80,15 @@ func (s *search) render(ctx context.Context, inputs string, v variant) (*renderi
 			return nil, err
 		}
 	}
-	shared, err, _ := s.running.Do(key, func() (any, error) {
+	shared, err, _ := s.running.Do(key+s.Commit, func() (any, error) {
 		if cached, err := s.lookUp(ctx, key, v); cached != nil || err != nil { // another search may have just ended
 			return cached, err
 		}
 		r, err := s.runRenderer(ctx, v)
 		if r != nil {
+			r.commit, r.reads = s.Commit, s.reads.Set()
 			items := len(r.containers) + len(r.arguments) + len(r.hints) + 2*len(r.resources) + len(r.files) + len(r.charts) + len(r.schemaErrors)
-			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*items)
+			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*items+len(r.reads))
 		}
 		return r, err
 	})
@@ -97,10 +101,21 @@ func (s *search) lookUp(ctx context.Context, key string, v variant) (*rendering,
 	if !isCached {
 		return nil, nil
 	}
+	// The key of any other variant has the contents of the files that the deployed version has read.
+	if isDeployed := v == (variant{}); isDeployed && s.hasOtherFiles(ctx, cached) {
+		return nil, nil
+	}
 	if isCurrent, err := s.isCurrent(ctx, cached, v); !isCurrent {
 		return nil, err
 	}
 	return cached, nil
+}
+
+func (s *search) hasOtherFiles(ctx context.Context, r *rendering) bool {
+	if r.commit == s.Commit {
+		return false
+	}
+	return s.HasChanged == nil || s.HasChanged(ctx, r.commit, r.reads)
 }
 
 // isCurrent also shows that the caller's credentials give access to the charts. It returns an error if a missing chart is still missing.

@@ -53,9 +53,11 @@ func NewFinder(client *charts.Client, renderer Renderer) *Finder {
 type Query struct {
 	// Source must have a KubeVersion.
 	Source render.Source
-	// Tree is nil if the cluster alone describes the release. Commit identifies its contents.
-	Tree   render.Tree
-	Commit string
+	// Tree is nil if the cluster alone describes the release. Repository and Commit identify its contents.
+	Tree               render.Tree
+	Repository, Commit string
+	// HasChanged, if set, reports whether the reads that were made in another commit can have another result in the Tree.
+	HasChanged func(ctx context.Context, commit string, reads render.ReadSet) bool
 	// Deployed, if set, has the name and version of the chart that runs. The Source can have a range, or a version that is not deployed yet.
 	Deployed render.Chart
 	// Open returns the source of a chart, with its credentials.
@@ -115,6 +117,7 @@ type search struct {
 	*Finder
 	Query
 	files *render.Files
+	reads render.Reads
 	// base is the rendering of the deployed version, and affected holds its containers that have the running image.
 	base     *rendering
 	affected []Container
@@ -130,7 +133,7 @@ type search struct {
 func (f *Finder) Find(ctx context.Context, q Query) (*Result, error) {
 	s := &search{Finder: f, Query: q}
 	if q.Tree != nil {
-		s.files = render.NewFiles(q.Tree)
+		s.files = render.NewFiles(q.Tree, &s.reads)
 	}
 	result, err := s.run(ctx)
 	failure, isFault := errors.AsType[*fault.Fault](err)
@@ -150,7 +153,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	declared, _ := yaml.Marshal([]any{s.Source.Chain, s.Source.Values})
 	s.isMentioned = mentions(declared, s.Image, s.Deployed.Version)
 	var err error
-	s.base, err = s.render(ctx, s.Commit, variant{})
+	s.base, err = s.render(ctx, s.Repository, variant{})
 	if err != nil || len(s.base.charts) == 0 {
 		return nil, err
 	}

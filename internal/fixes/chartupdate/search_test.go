@@ -159,6 +159,12 @@ func TestAVersionIsRenderedOnceForEachSetOfValues(t *testing.T) {
 	find(6, "1.0.1", "1.0.1")
 	f.query.Commit = "a commit that changes other files"
 	find(7, "1.0.1", "1.0.1")
+	f.query.Commit = "a commit that is known to change only other files"
+	f.query.HasChanged = func(_ context.Context, commit string, reads render.ReadSet) bool {
+		f.Expect(commit).To(Equal("a commit that changes other files"))
+		return files["values.yaml"] != "" && reads.MayHave(render.Listed, ".")
+	}
+	find(7, "1.0.1", "1.0.1")
 	files["values.yaml"] = "web: {tag: 1.0.0}"
 	f.query.Tree, f.query.Commit = rendertest.NewTree(files), "a commit that pins the tag"
 	f.Expect(f.Find(t.Context(), f.query)).To(BeNil())

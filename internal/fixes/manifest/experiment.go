@@ -67,7 +67,8 @@ func (r root) isProof() bool {
 }
 
 func newExperiment(repository Repository, versions ...string) *experiment {
-	return &experiment{Repository: repository, files: render.NewFiles(repository.Tree), versions: versions, archives: map[render.Chart]archive{}}
+	files := render.NewFiles(repository.Tree, repository.Reads)
+	return &experiment{Repository: repository, files: files, versions: versions, archives: map[render.Chart]archive{}}
 }
 
 func (e *experiment) render(ctx context.Context, source render.Source, edited map[string][]byte) (root, error) {

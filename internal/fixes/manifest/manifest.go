@@ -72,6 +72,8 @@ func isSameRepository(a, b string) bool {
 // Repository is a commit of a repository, with the means to render it.
 type Repository struct {
 	Tree render.Tree
+	// Reads, if set, collects all that an experiment reads from the Tree.
+	Reads *render.Reads
 	// Fetch can be nil. It is called once for each chart.
 	Fetch    render.FetchChart
 	Renderer *render.Renderer

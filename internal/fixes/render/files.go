@@ -23,14 +23,15 @@ const (
 // Files reads a Tree on demand, and each file and directory only once. It is not safe for concurrent use.
 type Files struct {
 	tree        Tree
+	reads       *Reads
 	directories map[string][]Entry
 	contents    map[string][]byte
 	size        int
 }
 
-// NewFiles returns the Files of a Tree. It reads nothing.
-func NewFiles(tree Tree) *Files {
-	return &Files{tree: tree, directories: map[string][]Entry{}, contents: map[string][]byte{}}
+// NewFiles returns the Files of a Tree. It reads nothing yet, and adds all that its callers learn to reads, which can be nil.
+func NewFiles(tree Tree, reads *Reads) *Files {
+	return &Files{tree: tree, reads: reads, directories: map[string][]Entry{}, contents: map[string][]byte{}}
 }
 
 // Stat follows symbolic links and describes a path. A link that leaves the repository is an *Error. A nil Files has no files.
@@ -54,12 +55,13 @@ func (f *Files) Stat(ctx context.Context, name string) (Reply, error) {
 		case next == ".." && len(links) > 0:
 			return Reply{}, linkOutside(links[len(links)-1])
 		}
+		found := path.Join(current.Path, next)
+		f.reads.add(LookedUp, found)
 		entries, err := f.list(ctx, current.Path)
 		i := slices.IndexFunc(entries, func(e Entry) bool { return e.Name == next })
 		if err != nil || i < 0 {
 			return Reply{}, err
 		}
-		found := path.Join(current.Path, next)
 		if entries[i].IsSubmodule {
 			return Reply{Submodule: found}, nil
 		}
@@ -89,6 +91,7 @@ func (f *Files) Read(ctx context.Context, name string) (Reply, error) {
 	switch {
 	case err != nil || reply.Path == "":
 	case reply.IsDir:
+		f.reads.add(Listed, reply.Path)
 		reply.Entries, err = f.list(ctx, reply.Path)
 		reply.Entries = slices.DeleteFunc(slices.Clone(reply.Entries), func(e Entry) bool { return e.IsSubmodule })
 	default:
@@ -113,6 +116,7 @@ func (f *Files) list(ctx context.Context, directory string) ([]Entry, error) {
 }
 
 func (f *Files) read(ctx context.Context, name string) ([]byte, error) {
+	f.reads.add(Opened, name)
 	if content, isCached := f.contents[name]; isCached {
 		return content, nil
 	}

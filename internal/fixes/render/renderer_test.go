@@ -38,7 +38,7 @@ func chartWith(template string) files {
 
 func renderFiles(t *testing.T, renderer *render.Renderer, all files) (*render.Rendering, error) {
 	return renderer.Render(t.Context(), render.Request{
-		Source: render.Source{Path: "."}, Files: render.NewFiles(rendertest.NewTree(all)), Versions: []string{"1.0.0"},
+		Source: render.Source{Path: "."}, Files: render.NewFiles(rendertest.NewTree(all), nil), Versions: []string{"1.0.0"},
 	})
 }
 
