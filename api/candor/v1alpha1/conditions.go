@@ -339,7 +339,7 @@ const (
 	// ReasonPullRequestClosed means that Candor closed the pull request because it was obsolete.
 	ReasonPullRequestClosed = "PullRequestClosed"
 	// ReasonPullRequestLimitReached means that a pull request budget is exhausted or held for more urgent images, or that too many pull
-	// requests are open.
+	// requests are open or were just opened.
 	ReasonPullRequestLimitReached = "PullRequestLimitReached"
 	// ReasonPullRequestConflict means that another pull request changes the same value, or that the branch has other commits.
 	ReasonPullRequestConflict = "PullRequestConflict"

@@ -3399,7 +3399,8 @@ spec:
                       If a pull request is open, its replacement waits.
                     properties:
                       reason:
-                        description: reason is Budget, OpenLimit, MoreUrgent or Scan.
+                        description: reason is Budget, OpenLimit, MoreUrgent, Scan
+                          or Pace.
                         maxLength: 64
                         minLength: 1
                         type: string

@@ -657,7 +657,7 @@ spec:
                   properties:
                     expiryTime:
                       description: expiryTime is the time when the attempt no longer
-                        counts against either budget.
+                        counts against any limit.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

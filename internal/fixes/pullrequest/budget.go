@@ -167,7 +167,7 @@ func Reserve(
 		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, limit: last.field, warning: last.warning, Message: fmt.Sprintf(
 			"%s allows no pull request until %s. Wait, or raise maxPullRequests.%s", last.field, last.resetTime.UTC().Format(time.RFC3339), last.warning)}
 	}
-	attempt.ExpiryTime = metav1.NewTime(now.Add(max(cluster.window, namespace.window)))
+	attempt.ExpiryTime = metav1.NewTime(now.Add(max(cluster.window, namespace.window, time.Hour))) // the pace counts an hour
 	all = append(all, attempt)
 	operating.Status.PullRequestAttempts = all
 	return nil

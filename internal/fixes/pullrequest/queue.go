@@ -172,7 +172,7 @@ func (q Queue) canHold(u *candorv1alpha1.ImageUpdate) bool {
 		return true
 	}
 	switch wait := ptr.Deref(recordOf(u).Wait, candorv1alpha1.PullRequestWait{}); wait.Reason {
-	case candorv1alpha1.WaitScan: // its turn has come
+	case candorv1alpha1.WaitScan, candorv1alpha1.WaitPace: // its turn has come
 		return false
 	case candorv1alpha1.WaitMoreUrgent:
 		return q.Now.Sub(wait.StartTime.Time) < maxHold

@@ -133,7 +133,7 @@ func (f Facts) reportWait() Decision {
 	switch f.Wait.Reason {
 	case candorv1alpha1.WaitBudget:
 		result.Recheck = min(max(f.Wait.ResetTime.Sub(f.Now), time.Second), MaxWindow)
-	case candorv1alpha1.WaitOpenLimit: // IsDue notices a free place without a check, which would write the status
+	case candorv1alpha1.WaitOpenLimit, candorv1alpha1.WaitPace: // IsDue notices a free place without a check, which would write the status
 		result.Recheck = searchInterval
 	case candorv1alpha1.WaitScan:
 		result.Reason = candorv1alpha1.ReasonNoProposal

@@ -102,9 +102,20 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 			Reason:  candorv1alpha1.WaitScan,
 			Message: "The pull request opens once another scan has confirmed the proposal. The Ready condition has the state of that scan.",
 		}
+	case isPaced(settings) && FindReservation(q.Operating, u, q.Now) == nil && q.exceedsPace(u, placeHash):
+		return &Wait{
+			Reason:  candorv1alpha1.WaitPace,
+			Message: "Many pull requests are due at once, so Candor spreads them to stay within GitHub's rate limits. The most urgent ones open first.",
+		}
 	default:
 		return nil
 	}
+}
+
+// listAhead returns the positions before a claim.
+func (q *SortedQueue) listAhead(own claim) []position {
+	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
+	return q.positions()[:end]
 }
 
 // isCrowdedOut reports whether more urgent images leave u nothing of the given room, which it uses up.
@@ -112,8 +123,7 @@ func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, se
 	own := q.claimOfProposal(u)
 	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	fullNamespaces := sets.New[string]()
-	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
-	for _, other := range q.positions()[:end] {
+	for _, other := range q.listAhead(own) {
 		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {
 			continue
 		}

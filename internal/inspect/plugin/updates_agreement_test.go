@@ -98,7 +98,7 @@ func listStepCases() []stepCase {
 	each(withTradeOff+withCondition("PullRequest", "False", "$"), nextstep.NeedsPerson, "DraftNotSupported")
 
 	wait := withProposal + "pullRequest: {wait: {reason: $, }}, " + withCondition("PullRequest", "False", "PullRequestLimitReached")
-	each(wait, nextstep.Waiting, "Budget MoreUrgent Scan")
+	each(wait, nextstep.Waiting, "Budget MoreUrgent Scan Pace")
 	each(wait, nextstep.Blocked, "OpenLimit")
 
 	open, leftAlone := withCondition("PullRequest", "True", "PullRequestOpen"), withCondition("PullRequest", "True", "PullRequestLeftAlone")

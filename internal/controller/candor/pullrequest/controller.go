@@ -241,7 +241,7 @@ func (c *check) requeue() ctrl.Result {
 
 	switch wait := c.record.Wait; {
 	case wait == nil:
-	case wait.Reason == candorv1alpha1.WaitMoreUrgent, !wait.ResetTime.IsZero():
+	case wait.Reason == candorv1alpha1.WaitMoreUrgent, wait.Reason == candorv1alpha1.WaitPace, !wait.ResetTime.IsZero():
 		after = min(after, queueRecheck)
 	default: // another namespace can open the pull request
 		after = min(after, c.Git.PollInterval)
