@@ -89,7 +89,11 @@ func (s *scans) advance(
 		s.slots.leave(u)
 		return lifecycle.SyncResult{PollAfter: lifecycle.Earliest(pollAfter, result.PollAfter)}, true, nil
 	}
+
 	result, err := s.reserve(ctx, u, settings, due)
+	if hasAllResults := imageupdate.IsScanRunning(u) && !scan.HoldsSlot(u); hasAllResults && err == nil { // there is no request to store first
+		return s.resume(ctx, u, settings)
+	}
 	return result, false, err
 }
 
@@ -155,9 +159,6 @@ func (s *scans) reserve(
 	}
 
 	scan.Begin(u, settings, planned, now)
-	if len(unscanned) == 0 {
-		return scanning("Candor is comparing the reports from earlier scans.", time.Second), nil
-	}
 	return scanning(scan.DescribeWait(u), time.Second), nil
 }
 
