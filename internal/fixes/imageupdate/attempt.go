@@ -13,8 +13,9 @@ import (
 )
 
 // Kustomize and Helm render a user's files in a child process that shares the manager's memory limit. A rendering that exceeds it could
-// kill the manager again after each restart, so each one is recorded before it starts, and the record is removed when it ends. The
-// imageupdate controller stores its record in status.rendering, and the pullrequest controller in status.pullRequest.rendering.
+// kill the manager again after each restart, so each one is recorded before it starts, and the record is removed when it ends, or
+// when the manager stops in an orderly way. The imageupdate controller stores its record in status.rendering, and the pullrequest
+// controller in status.pullRequest.rendering.
 
 // The delay counts from when the interrupted rendering was recorded. It starts at minRenderDelay, and doubles with each further one.
 const minRenderDelay, maxRenderDelay = 15 * time.Minute, 24 * time.Hour
@@ -29,7 +30,7 @@ func (e *InterruptedError) Error() string {
 }
 
 // NextAttempt returns the record to store before a rendering for u. last is the stored one, or nil. process identifies this run of the
-// manager, so a record with another process shows that the manager has stopped during a rendering, whatever the cause. The error is an
+// manager, so a record with another process shows that the manager was killed during a rendering, whatever the cause. The error is an
 // *InterruptedError.
 func NextAttempt(
 	last *candorv1alpha1.RenderAttempt, u *candorv1alpha1.ImageUpdate, process string, now time.Time,

@@ -24,6 +24,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/renderattempts"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/fixes/scan"
@@ -50,7 +51,9 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	}
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	options.LogConstructor = lifecycle.LogConstructor(mgr, "imageupdate", "ImageUpdate")
+	attemptOf := func(s *candorv1alpha1.ImageUpdateStatus) **candorv1alpha1.RenderAttempt { return &s.Rendering }
 	err := errors.Join(
+		mgr.Add(&renderattempts.Ender{Client: r.Client, APIReader: r.APIReader, Process: r.Process, Field: attemptOf}),
 		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
 		cache.AddInformerIndex(context.Background(), mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, indexResult, resultKeys),
 		cache.AddInformerIndex(context.Background(), mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, indexCandidate, candidateKeys),
