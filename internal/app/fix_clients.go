@@ -104,7 +104,9 @@ func (b *builder) newGitClient(c fixClients) (*gitaccess.Client, error) {
 }
 
 func (b *builder) newOriginReader() *origins.Reader {
-	reader := &origins.Reader{API: b.apiReader, Clock: b.deps.Clock, ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
+	reader := &origins.Reader{
+		API: b.apiReader, Cache: b.mgr.GetCache(), Clock: b.deps.Clock, ArgoNamespaces: b.options.PullRequests.argoNamespaces(),
+	}
 	if name := b.options.PullRequests.HubSecret; name != "" {
 		reader.Hub = &origins.Hub{
 			Secrets: b.secrets, NewClient: b.newHubClient, Clock: b.deps.Clock,

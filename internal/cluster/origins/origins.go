@@ -53,6 +53,10 @@ type Reader struct {
 	ArgoNamespaces []string
 	// Hub is nil unless an Argo CD in another cluster deploys to this one.
 	Hub *Hub
+	// Cache, if set, has the metadata of Namespaces.
+	Cache client.Reader
+
+	recent recent
 }
 
 // Deployment is an origin with the part of an ImageUpdate that it deploys.
@@ -74,6 +78,19 @@ type Deployment struct {
 // status.origin, or else the first. The others are about to get ImageUpdates of their own. If the hub cannot be read, the error
 // is a *fault.Fault.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
+	d, _, err := r.findAndRemember(ctx, u)
+	return d, err
+}
+
+func (r *Reader) findAndRemember(ctx context.Context, u *candorv1alpha1.ImageUpdate) (d Deployment, hasChanged bool, err error) {
+	start := r.Clock.Now()
+	if d, err = r.find(ctx, u); err != nil {
+		return d, false, err
+	}
+	return d, r.recent.remember(u, d, start), nil
+}
+
+func (r *Reader) find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
 	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces, Now: r.Clock.Now()}
 	if len(finder.ArgoNamespaces) == 0 {
 		finder.ArgoNamespaces = DefaultArgoNamespaces
@@ -165,7 +182,11 @@ func rank(o *origin.Origin, u *candorv1alpha1.ImageUpdate) int {
 
 // Status returns the value for an ImageUpdate's status.origin, which is nil if no workload names a resource in this cluster.
 func (r *Reader) Status(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Origin, error) {
-	d, err := r.Find(ctx, u)
+	d, hasChanged, err := r.findAndRemember(ctx, u)
+	if handle := r.recent.onChange.Load(); hasChanged && handle != nil {
+		(*handle)(client.ObjectKeyFromObject(u))
+	}
+
 	status := d.Origin.Status()
 	if status == nil || err != nil {
 		return status, err
@@ -200,6 +221,14 @@ func readOnce(get getter) getter {
 func (r *Reader) get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
 	o := &unstructured.Unstructured{}
 	o.SetGroupVersionKind(kind)
+	if kind.Kind == "Namespace" && r.Cache != nil {
+		if labels, err := cache.GetNamespaceLabels(ctx, r.Cache, name); err == nil { // the cache can lack a new one
+			o.SetName(name)
+			o.SetLabels(labels)
+			return o, nil
+		}
+	}
+
 	err := cache.GetLive(withoutLog(ctx), r.API, client.ObjectKey{Namespace: namespace, Name: name}, o)
 	switch {
 	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
