@@ -2779,8 +2779,9 @@ spec:
                     maxLength: 253
                     type: string
                   baseCommit:
-                    description: baseCommit is the commit of the base branch that
-                      Candor last searched.
+                    description: |-
+                      baseCommit is the commit of the base branch that Candor last searched, or a later one that has changed nothing that the search has
+                      read.
                     maxLength: 64
                     type: string
                   branch:
@@ -3024,7 +3025,8 @@ spec:
                   nextCheckTime:
                     description: |-
                       nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
-                      value. An update that waits for a staging cluster also reads Git at each poll interval before that time.
+                      value. An update that waits for a staging cluster also reads Git at each poll interval before that time. A check that
+                      finds nothing new updates this field only every six hours, so the time can be in the past.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -3314,6 +3316,12 @@ spec:
                     description: placeHash identifies the value that the pull request
                       changes. The format is internal to Candor.
                     maxLength: 64
+                    type: string
+                  readsHash:
+                    description: |-
+                      readsHash lets Candor detect that a commit has changed a file or a directory that the search has read. The format is internal to
+                      Candor.
+                    maxLength: 4096
                     type: string
                   rendering:
                     description: rendering is set while Candor renders the repository

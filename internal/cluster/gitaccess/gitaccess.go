@@ -9,6 +9,7 @@ import (
 	"context"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	lru "k8s.io/apimachinery/pkg/util/cache"
@@ -52,6 +53,10 @@ type Client struct {
 	cachesOnce sync.Once
 	shared     *caches
 	pauses     forge.Pauses
+	// locks has a channel for each key of lock, which is full while a session holds it.
+	locks sync.Map
+	// lists counts the lists of open pull requests that sessions have read.
+	lists atomic.Uint64
 }
 
 type caches struct {
@@ -61,10 +66,10 @@ type caches struct {
 	heads *lru.LRUExpireCache
 	// authors has whether the author of a pull request may write to its repository, for the authorTTL.
 	authors *lru.LRUExpireCache
-	// pulls has the open pull requests of base branches.
-	pulls *sizedcache.Cache[string, pullList]
+	// pulls has the lists of pull requests.
+	pulls *sizedcache.Cache[string, PullList]
 	// roots has the results of findRoots.
-	roots *sizedcache.Cache[string, []render.Source]
+	roots *sizedcache.Cache[string, foundRoots]
 }
 
 func (c *Client) caches() *caches {
@@ -74,11 +79,24 @@ func (c *Client) caches() *caches {
 			appTokens: lru.NewLRUExpireCacheWithClock(maxCachedAppTokens, c.Clock),
 			heads:     lru.NewLRUExpireCacheWithClock(maxCachedHeads, c.Clock),
 			authors:   lru.NewLRUExpireCacheWithClock(maxCachedAuthors, c.Clock),
-			pulls:     sizedcache.New[string, pullList](maxCachedPulls),
-			roots:     sizedcache.New[string, []render.Source](maxCachedRoots),
+			pulls:     sizedcache.New[string, PullList](maxCachedPulls),
+			roots:     sizedcache.New[string, foundRoots](maxCachedRoots),
 		}
 	})
 	return c.shared
+}
+
+// lock lets one session at a time read what the others can then share.
+func (c *Client) lock(ctx context.Context, key string) (unlock func(), err error) {
+	stored, _ := c.locks.LoadOrStore(key, make(chan struct{}, 1))
+	held := stored.(chan struct{})
+
+	select {
+	case held <- struct{}{}:
+		return func() { <-held }, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 // Request has the inputs of a Session, which does not modify them.
@@ -89,8 +107,10 @@ type Request struct {
 	AllowedHosts []string
 	// Record is the ImageUpdate's status.pullRequest.
 	Record candorv1alpha1.PullRequestStatus
-	// MayShareHead allows a Head that another session has recently read.
-	MayShareHead bool
+	// MayShare allows a Head and an origin that were recently read for another session or controller.
+	MayShare bool
+	// Deployment, if set, is the origin that the caller has just read.
+	Deployment *origins.Deployment
 }
 
 // Session is a connection to the repository of one ImageUpdate.
@@ -105,7 +125,7 @@ type Session struct {
 	// RepositoryHash identifies the server, the repository and the base branch.
 	RepositoryHash string
 
-	isHeadShared bool
+	isHeadShared, isOriginShared bool
 	// byVisibility is empty until the session has read the repository's visibility.
 	byVisibility pullrequest.Disclosure
 }

@@ -57,7 +57,7 @@ func (s *Session) inCluster(q manifest.Query) (manifest.Query, error) {
 	return q, err
 }
 
-// ReadRelease returns a query with the Source, Tree and Commit that define the ImageUpdate's workloads. The result is nil if no root yields
+// ReadRelease returns a query with the Source and the commit that define the ImageUpdate's workloads. The result is nil if no root yields
 // the workloads. beforeRender is as in chartupdate.Query.
 func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Context) error) (*chartupdate.Query, error) {
 	image := s.Update.Spec.Image
@@ -76,10 +76,16 @@ func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Con
 	if len(q.Sources) == 0 {
 		return nil, nil
 	}
-	return &chartupdate.Query{Source: q.Sources[0], Tree: tree, Commit: s.RepositoryHash + s.Head}, nil
+	return &chartupdate.Query{Source: q.Sources[0], Tree: tree, Repository: s.RepositoryHash, Commit: s.Head, HasChanged: s.hasChanged}, nil
 }
 
-// findRoots returns the roots in the paths that yield the query's containers. It renders them once for each commit.
+// foundRoots is a result of findRoots.
+type foundRoots struct {
+	sources []render.Source
+	basis   Basis
+}
+
+// findRoots returns the roots in the paths that yield the query's containers. It renders them again only if their Basis has changed.
 func (s *Session) findRoots(
 	ctx context.Context, tree render.Tree, q manifest.Query, beforeRender func(context.Context) error,
 ) ([]render.Source, error) {
@@ -87,18 +93,21 @@ func (s *Session) findRoots(
 	if err != nil {
 		return nil, err
 	}
-	retry := s.Update.Annotations[candorv1alpha1.AnnotationRetry]
-	key := pullrequest.Hash(s.RepositoryHash, s.Head, q, retry)
-	if cached, isCached := s.caches().roots.Get(key); isCached {
-		return cached, nil
+	key := pullrequest.Hash(s.RepositoryHash, q, s.Update.Annotations[candorv1alpha1.AnnotationRetry])
+	if cached, isCached := s.caches().roots.Get(key); isCached && s.IsCurrent(ctx, cached.basis) {
+		return cached.sources, nil
 	}
+
 	if err := beforeRender(ctx); err != nil {
 		return nil, err
 	}
-	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: s.Charts.Fetcher(nil, s.Settings, retry), Renderer: s.Renderer}, q)
+	experiment := s.NewExperiment(tree, nil)
+	sources, result, err := manifest.FindSources(ctx, experiment.Repository, q)
 	if err := s.ExplainRendering(result, err); err != nil {
 		return nil, err
 	}
-	s.caches().roots.Add(key, sources, rootsOverhead+len(fmt.Sprint(sources)))
+
+	found := foundRoots{sources, experiment.Basis(q)}
+	s.caches().roots.Add(key, found, rootsOverhead+len(fmt.Sprint(found)))
 	return sources, nil
 }

@@ -34,7 +34,7 @@ func (s *Session) newOptions() forge.Options {
 func (s *Session) connect(ctx context.Context) error {
 	repo := s.Target.Repo
 	options := s.newOptions()
-	options.RenewsAppToken = s.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable && !s.MayShareHead
+	options.RenewsAppToken = s.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable && !s.MayShare
 	place := describePlace(s.Settings)
 	api, problem := checkHost(repo, place, s.AllowedHosts)
 	if problem != nil {
@@ -69,7 +69,7 @@ func (s *Session) resolveBase(ctx context.Context, api string) (string, error) {
 		return s.Record.BaseBranch, nil
 	}
 	key := s.sharingKey(api, s.Target.Repo.Owner, s.Target.Repo.Repo)
-	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShare {
 		return shared.(string), nil
 	}
 	name, err := s.Repository.GetDefaultBranch(ctx)
@@ -88,7 +88,7 @@ func (s *Session) sharingKey(subject ...string) string {
 // readHead returns the latest commit of the base branch.
 func (s *Session) readHead(ctx context.Context) (string, error) {
 	key := s.sharingKey(s.RepositoryHash)
-	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShare {
 		s.isHeadShared = true
 		return shared.(string), nil
 	}
@@ -106,13 +106,14 @@ func (s *Session) readHead(ctx context.Context) (string, error) {
 	return "", s.Explain("read branch "+s.Base, err)
 }
 
-// ConfirmHead returns an error if Head comes from another session and is no longer the latest commit. Call it before a write,
-// and before you blame the repository for a missing file.
-func (s *Session) ConfirmHead(ctx context.Context) error {
-	if !s.isHeadShared {
-		return nil
+// Confirm returns an error if the session has shared its Head or its origin, and that is outdated. Call it before a write, and before you
+// blame the repository for a missing file.
+func (s *Session) Confirm(ctx context.Context) error {
+	s.MayShare = false
+	if err := s.confirmOrigin(ctx); err != nil || !s.isHeadShared {
+		return err
 	}
-	s.MayShareHead = false
+
 	s.isHeadShared = false
 	head, err := s.readHead(ctx)
 	if err == nil && head != s.Head {

@@ -6,6 +6,7 @@ package gitaccess
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -75,19 +76,50 @@ func (s *Session) locate(ctx context.Context) error {
 	if !s.Settings.IsCluster() && s.Settings.GitOpsRepo == nil {
 		return terminal(candorv1alpha1.ReasonGitMisconfigured, "%s has no gitOpsRepo. Add it, or set fixes.mode to Suggest.", s.Settings.Describe())
 	}
-	deployment, err := s.Origins.Find(ctx, s.Update)
+
+	deployment, err := s.findDeployment(ctx)
 	if err != nil {
 		return err
 	}
-	if s.Settings.IsCluster() {
-		s.Target = s.listedTarget(deployment)
-	} else {
-		s.Target = s.namedTarget(deployment)
-	}
+
+	s.Target = s.targetOf(deployment)
 	if s.IsRefused() {
 		return s.Target.Refusal
 	}
 	return nil
+}
+
+// findDeployment shares an origin for a whole PollInterval, because the imageupdate controller reads it as often while a pull request is
+// open, and reports a change at once.
+func (s *Session) findDeployment(ctx context.Context) (origins.Deployment, error) {
+	if s.Deployment != nil {
+		return *s.Deployment, nil
+	}
+	if recent, isRecent := s.Origins.Recall(s.Update, s.PollInterval); isRecent && s.MayShare {
+		s.isOriginShared = true
+		return recent, nil
+	}
+	return s.Origins.Find(ctx, s.Update)
+}
+
+func (s *Session) confirmOrigin(ctx context.Context) error {
+	if !s.isOriginShared {
+		return nil
+	}
+
+	s.isOriginShared = false
+	deployment, err := s.Origins.Find(ctx, s.Update)
+	if err == nil && s.targetOf(deployment).Hash() != s.Target.Hash() {
+		return errors.New("the origin changed during the reconciliation")
+	}
+	return err
+}
+
+func (s *Session) targetOf(d origins.Deployment) Target {
+	if s.Settings.IsCluster() {
+		return s.listedTarget(d)
+	}
+	return s.namedTarget(d)
 }
 
 // IsRefused reports whether the target forbids all requests. The recorded repository remains accessible for an open pull

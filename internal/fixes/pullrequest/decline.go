@@ -88,6 +88,18 @@ func WatchedTags(r Record) []string {
 	return tags[max(len(tags)-maxWatched, 0):]
 }
 
+// HasReopened reports whether Candor's pull request for one of the WatchedTags is among the open ones.
+func HasReopened(r Record, open []*forge.PullRequest) bool {
+	for _, tag := range WatchedTags(r) {
+		url := imageupdate.FindDecline(&r, tag).URL
+		isReopened := func(pull *forge.PullRequest) bool { return URL(pull) == url && FindOther(r.Others, pull.Number) == nil }
+		if url != "" && slices.ContainsFunc(open, isReopened) {
+			return true
+		}
+	}
+	return false
+}
+
 // IsWorthAdopting reports whether the pull request for one of the WatchedTags takes the place of the recorded one. u must have an offer.
 func IsWorthAdopting(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest, declined string) bool {
 	if pull.State == forge.Open {

@@ -61,7 +61,7 @@ func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
 	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
 		return err
 	}
-	s, err := r.runChartSearch(ctx, u, p.settings)
+	s, err := r.runChartSearch(ctx, p)
 	if err != nil {
 		return err
 	}
@@ -83,11 +83,12 @@ type chartSearch struct {
 	delay time.Duration
 }
 
-func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (chartSearch, error) {
+func (r *Reconciler) runChartSearch(ctx context.Context, p *progress) (chartSearch, error) {
+	u, settings := p.u, p.settings
 	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
 	defer cancel()
 	s := chartSearch{condition: metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable}, delay: searchIntervalOf(u, r.Clock.Now())}
-	deployment, err := r.Origins.Find(ctx, u)
+	deployment, err := r.findDeployment(ctx, p)
 	if err != nil {
 		return s, err
 	}
@@ -171,7 +172,7 @@ func (r *Reconciler) findChart(
 	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartNotFound, Err: o.Problem}
 	}
-	q, err := r.readRelease(ctx, u, settings, deployment.Origin, attempt)
+	q, err := r.readRelease(ctx, u, settings, deployment, attempt)
 	if q == nil {
 		return nil, err
 	}
@@ -252,14 +253,15 @@ func hasRemoteChart(o *origin.Origin) bool {
 
 // readRelease returns what to render, or nil if no downloaded chart can be involved. It reads Git only if the cluster does not say enough.
 func (r *Reconciler) readRelease(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin, attempt *renderAttempt,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, d origins.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Query, error) {
+	o := d.Origin
 	needsGit, err := r.needsGit(ctx, u, settings, o)
 	if err != nil {
 		return nil, err
 	}
 	if needsGit {
-		q, err := r.readGit(ctx, u, settings, attempt)
+		q, err := r.readGit(ctx, u, settings, d, attempt)
 		hasNoFallback := !hasRemoteChart(o) || u.Status.Offer() != nil // the cluster has only a part of the values
 		switch {
 		case q != nil:
@@ -278,9 +280,9 @@ func (r *Reconciler) readRelease(
 
 // readGit returns the release as Git defines it, or nil if no root yields u's workloads.
 func (r *Reconciler) readGit(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, attempt *renderAttempt,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, d origins.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Query, error) {
-	request := gitaccess.Request{Update: u, Settings: settings}
+	request := gitaccess.Request{Update: u, Settings: settings, Deployment: &d}
 	if u.Status.PullRequest != nil {
 		request.Record = *u.Status.PullRequest
 	}

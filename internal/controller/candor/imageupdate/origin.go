@@ -13,6 +13,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/origins"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
@@ -48,6 +49,7 @@ func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
 			return nil
 		}
 		cached = origin
+		p.hasReadOrigin = true
 		r.origins.Add(key, origin, cmp.Or(recheck, originTTL)-time.Second) // it must have expired at the next poll
 	}
 	u.Status.Origin = cached.(*candorv1alpha1.Origin).DeepCopy()
@@ -55,6 +57,14 @@ func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
 		o.Obstacle = nil // no sync deploys the merge until it has been promoted
 	}
 	return nil
+}
+
+// findDeployment reads the origin, unless findOrigin has just done that.
+func (r *Reconciler) findDeployment(ctx context.Context, p *progress) (origins.Deployment, error) {
+	if d, isRecent := r.Origins.Recall(p.u, time.Minute); isRecent && p.hasReadOrigin {
+		return d, nil
+	}
+	return r.Origins.Find(ctx, p.u)
 }
 
 func editsOtherBranch(settings *imageupdate.Settings, o *candorv1alpha1.Origin) bool {

@@ -48,7 +48,7 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 
 // describeSharedVersion returns a message if the proposed version of a chart would reach another release too, or else "".
 func (c *check) describeSharedVersion(ctx context.Context) (string, error) {
-	if pullrequest.Subject(c.update).Chart == nil {
+	if subject := pullrequest.Subject(c.update); subject == nil || subject.Chart == nil {
 		return "", nil
 	}
 	message, err := c.Git.Origins.DescribeSharedVersion(ctx, c.git.Target.Origin)

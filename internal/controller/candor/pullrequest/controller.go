@@ -6,8 +6,8 @@ package pullrequest
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -15,9 +15,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -33,6 +33,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/renderattempts"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
@@ -88,7 +89,9 @@ type Reconciler struct {
 	commenting sync.Map
 	// polls has the result of pullrequest.NextPoll for the key of each ImageUpdate that has one.
 	polls sync.Map
-	// woken has the key of each ImageUpdate that another check has added to requests. If a restart loses one, its regular check follows.
+	// unstored has an unstoredCheck for the key of each ImageUpdate whose latest check was not worth a write.
+	unstored sync.Map
+	// woken has the key of each ImageUpdate that wake has added to requests. If a restart loses one, its regular check follows.
 	woken     sync.Map
 	requests  requestQueue
 	editsOnce sync.Once
@@ -188,14 +191,22 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 
 func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWoken, isPoll bool) (ctrl.Result, error) {
 	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
+	if apierrors.IsNotFound(err) {
+		r.unstored.Delete(request.NamespacedName)
+	}
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
+	if awaitsFirstSearch(in.update) { // a write would only conflict with the result of that search
+		return ctrl.Result{}, nil
+	}
+
 	c := &check{Reconciler: r, inputs: in, history: in.update.Status.PullRequestHistory, isWoken: isWoken, isPoll: isPoll}
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 		migrate.PullRequestStatus(&c.record)
 		migrate.DeclinedDigest(&c.record, in.update)
+		c.recallLastCheck()
 	}
 	if err := c.storeDeclines(ctx); err != nil { // the write that records a decline causes another reconciliation
 		return ctrl.Result{}, err
@@ -216,7 +227,7 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 		}
 	}
 	if !c.isPeriodic {
-		c.record.BaseCommit = ""
+		c.record = pullrequest.WithoutSearch(c.record)
 	} else if !pullrequest.IsDue(c.facts()) {
 		return c.requeue(), nil
 	}
@@ -230,6 +241,13 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 		return ctrl.Result{}, err
 	}
 	return c.requeue(), nil
+}
+
+// awaitsFirstSearch reports whether neither controller has stored a result for u.
+func awaitsFirstSearch(u *candorv1alpha1.ImageUpdate) bool {
+	rest := u.Status
+	rest.Rendering = nil
+	return equality.Semantic.DeepEqual(rest, candorv1alpha1.ImageUpdateStatus{})
 }
 
 func (c *check) requeue() ctrl.Result {
@@ -263,7 +281,7 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 		c.record.NextCheckTime = metav1.Time{}
 	}
 	if result.IsProvisional {
-		c.record.BaseCommit = ""
+		c.record = pullrequest.WithoutSearch(c.record)
 	}
 	status, kind := metav1.ConditionFalse, corev1.EventTypeWarning
 	class := imageupdate.ClassifyReason(result.Reason)
@@ -275,7 +293,7 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 	}
 	var isChanged bool
 	var reason string
-	err := c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
+	err := c.saveResult(ctx, func(u *candorv1alpha1.ImageUpdate) {
 		reason = pullrequest.EventReason(u, result.Reason)
 		isChanged = lifecycle.SetCondition(u, now, metav1.Condition{
 			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
@@ -289,47 +307,6 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}
 	return client.IgnoreNotFound(err)
-}
-
-// save stores the record and applies change, which can be nil. It retries conflicts, because other controllers write the other fields.
-func (c *check) save(ctx context.Context, change func(*candorv1alpha1.ImageUpdate)) error {
-	var reader client.Reader = c.Client
-	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
-		var before candorv1alpha1.ImageUpdate
-		if err := reader.Get(ctx, client.ObjectKeyFromObject(c.update), &before); err != nil {
-			return err
-		}
-		reader = c.APIReader
-		u := before.DeepCopy()
-		if u.Status.PullRequest = c.record.DeepCopy(); equality.Semantic.DeepEqual(c.record, candorv1alpha1.PullRequestStatus{}) {
-			u.Status.PullRequest = nil
-		}
-		u.Status.PullRequestHistory = slices.Clone(c.history)
-		if change != nil {
-			change(u)
-		}
-		if equality.Semantic.DeepEqual(before.Status, u.Status) {
-			return nil
-		}
-		return c.Client.Status().Update(ctx, u)
-	})
-}
-
-// updateOperating applies change to the latest OperatingPolicy and writes its status if that has changed.
-func (c *check) updateOperating(ctx context.Context, change func(*candorv1alpha1.OperatingPolicy)) error {
-	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
-		var operating candorv1alpha1.OperatingPolicy
-		if err := c.APIReader.Get(ctx, client.ObjectKeyFromObject(c.operating), &operating); err != nil {
-			return err
-		}
-		before := operating.Status.DeepCopy()
-		change(&operating)
-		c.operating.Status = operating.Status
-		if equality.Semantic.DeepEqual(before, &operating.Status) {
-			return nil
-		}
-		return c.Client.Status().Update(ctx, &operating)
-	})
 }
 
 // SetupWithManager registers the pull request controller.
@@ -355,7 +332,8 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueRelease}).
 		WatchesRawSource(source.Func(r.keepRequests)).
 		Complete(r)
-	if err != nil {
+	ender := &renderattempts.Ender{Client: r.Client, APIReader: r.APIReader, Process: r.Process, Field: attemptIn}
+	if err := errors.Join(err, mgr.Add(ender)); err != nil {
 		return fmt.Errorf("setting up the pull request controller: %w", err)
 	}
 	return nil

@@ -177,11 +177,15 @@ func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) 
 	if r == nil {
 		r = f.newReconciler()
 	}
-	if _, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)}); f.steps != 0 {
+	if _, err := r.Reconcile(f.ctx, requestFor(u)); f.steps != 0 {
 		f.Expect(err).NotTo(HaveOccurred())
 	}
 	f.Expect(f.Get(f.ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
 	return pullrequest.Condition(u)
+}
+
+func requestFor(u *candorv1alpha1.ImageUpdate) ctrl.Request {
+	return ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)}
 }
 
 func (f *fixture) newReconciler() *Reconciler {

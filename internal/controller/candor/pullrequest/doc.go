@@ -20,6 +20,7 @@
 //	record.go                  copy what the server shows into the record
 //	share.go                   follow another ImageUpdate's pull request for the same value
 //	external.go, changes.go    track the pull requests of users and other tools, and read what they change
+//	store.go                   write the record, unless a check has found nothing new
 //	groups.go                  keep the ImageUpdates of one pull request in step
 //
 // The manager can stop after any request. A check therefore stores its intent before it opens a pull request, and reads the comments before
@@ -35,6 +36,7 @@
 //	value       the setting in Git that selects the image or the chart's version
 //	edit        the changed files that give the value the proposed version
 //	experiment  the renderings that find the edit, and show what else it changes
+//	basis       the commit of an experiment, and what it has read there. Its result stays valid until a commit changes one of those reads.
 //	own         a pull request that Candor opened for this ImageUpdate, and that no user has changed
 //	touched     a pull request that Candor opened, but that a user has changed or reopened, or that belongs to another cluster
 //	holder      the ImageUpdate whose pull request another one follows, because both have the same value

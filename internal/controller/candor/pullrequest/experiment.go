@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -36,15 +37,40 @@ func (r *Reconciler) cachedEdits() *sizedcache.Cache[string, edit] {
 type edit struct {
 	manifest.Result
 	files []forge.ChangedFile
+	basis gitaccess.Basis
 }
 
-// findEdit runs the experiment in the head of the base branch.
-func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
-	key := pullrequest.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.git.Target.Pin, c.hash(), c.update.Namespace, q.Proposed)
-	if cached, isCached := c.cachedEdits().Get(key); isCached {
-		c.record.Rendering = nil
-		return cached, nil
+// isSearchCurrent reports whether the recorded search would have the same result in the head of the base branch.
+func (c *check) isSearchCurrent(ctx context.Context) (bool, error) {
+	if c.record.OriginHash != c.git.Target.Hash() {
+		return false, nil
 	}
+	return c.isCurrent(ctx, gitaccess.Basis{Commit: c.record.BaseCommit, Reads: c.record.ReadsHash})
+}
+
+// isCurrent also looks at the cluster after a commit, which can have given the chart's version to a release that no rendering has read.
+func (c *check) isCurrent(ctx context.Context, basis gitaccess.Basis) (bool, error) {
+	if basis.Commit == c.git.Head {
+		return true, nil
+	}
+	if !c.git.IsCurrent(ctx, basis) {
+		return false, nil
+	}
+
+	shared, err := c.describeSharedVersion(ctx)
+	return shared == "" && err == nil, err
+}
+
+// findEdit returns the result of the experiment in the head of the base branch.
+func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
+	key := pullrequest.Hash(c.git.RepositoryHash, c.git.Target.Hash(), c.git.Target.Pin, c.hash(), c.update.Namespace, q.Proposed)
+	if cached, isCached := c.cachedEdits().Get(key); isCached {
+		if isCurrent, err := c.isCurrent(ctx, cached.basis); isCurrent || err != nil {
+			c.record.Rendering = nil
+			return cached, err
+		}
+	}
+
 	q, err := c.git.QueryForEdit(ctx, q)
 	if err != nil {
 		return edit{}, err
@@ -56,12 +82,28 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	if shared != "" {
 		return edit{Result: manifest.Result{Outcome: manifest.NotEditable, Message: shared}}, nil
 	}
+
+	found, err := c.runExperiment(ctx, q)
+	if err != nil {
+		return edit{}, err
+	}
+
+	size := editOverhead + len(found.basis.Reads)
+	for _, file := range found.files {
+		size += len(file.Content)
+	}
+	c.cachedEdits().Add(key, found, size)
+	return found, nil
+}
+
+func (c *check) runExperiment(ctx context.Context, q manifest.Query) (edit, error) {
 	if err := c.beginRendering(ctx); err != nil {
 		return edit{}, err
 	}
+
 	tree := c.git.Tree()
-	fetch := c.Git.Charts.Fetcher(c.git.Target.Origin, c.settings, c.update.Annotations[candorv1alpha1.AnnotationRetry])
-	result, err := c.proposeEdit(ctx, manifest.Repository{Tree: tree, Fetch: fetch, Renderer: c.Git.Renderer}, q)
+	experiment := c.git.NewExperiment(tree, c.git.Target.Origin)
+	result, err := c.proposeEdit(ctx, experiment.Repository, q)
 	c.record.Rendering = nil
 	if err := c.git.ExplainRendering(result, err); err != nil {
 		return edit{}, err
@@ -69,15 +111,16 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	if pin := c.git.Target.Pin; pin != nil && result.Outcome == manifest.NotFound {
 		result.Message += " " + pin.Message
 	}
-	found, size := edit{Result: result}, editOverhead
+
+	found := edit{Result: result, basis: experiment.Basis(q)}
 	for _, e := range result.Edits {
 		if !pullrequest.IsInPaths(q.Paths, e.File) {
-			return edit{Result: manifest.Result{Outcome: manifest.NotEditable, Message: fmt.Sprintf(
-				"The image is set in %s, which is outside gitOpsRepo.paths. Add the file to paths, or remove paths.", fault.OneLine(e.File, 400))}}, nil
+			message := fmt.Sprintf("The image is set in %s, which is outside gitOpsRepo.paths. Add the file to paths, or remove paths.",
+				fault.OneLine(e.File, 400))
+			return edit{Result: manifest.Result{Outcome: manifest.NotEditable, Message: message}, basis: found.basis}, nil
 		}
-		found.files, size = append(found.files, forge.ChangedFile{File: tree.File(e.File), Content: e.Content}), size+len(e.Content)
+		found.files = append(found.files, forge.ChangedFile{File: tree.File(e.File), Content: e.Content})
 	}
-	c.cachedEdits().Add(key, found, size)
 	return found, nil
 }
 
@@ -107,4 +150,24 @@ func (c *check) beginRendering(ctx context.Context) error {
 			u.Status.PullRequest.DeclinedTags = declined
 		}
 	})
+}
+
+// endRendering stores that the manager has survived the renderings, before the check sends the requests that open a pull request. Any other
+// check stores its result soon enough.
+func (c *check) endRendering(ctx context.Context) error {
+	return c.writeStatus(ctx, func(u *candorv1alpha1.ImageUpdate) bool {
+		field := attemptIn(&u.Status)
+		if field == nil || *field == nil {
+			return false
+		}
+		*field = nil
+		return true
+	})
+}
+
+func attemptIn(status *candorv1alpha1.ImageUpdateStatus) **candorv1alpha1.RenderAttempt {
+	if status.PullRequest == nil {
+		return nil
+	}
+	return &status.PullRequest.Rendering
 }

@@ -25,10 +25,13 @@ func TestTheDescriptionFollowsTheObstacleAtTheNextCheck(t *testing.T) {
 	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("`flux resume kustomization east -n flux-system`"))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(costOfOpen))
 
+	f.running = f.newReconciler() // a restart would repeat a check that was not stored
+	f.expect(u, poll, "PullRequestOpen")
 	requests := f.git.Requests()
 	setObstacle(nil)
 	f.expect(u, 0, "PullRequestOpen")
 	f.Expect(f.git.Requests()).To(Equal(requests), "a new state causes no check")
+	f.running = nil
 	f.expect(u, poll, "PullRequestOpen")
 	f.Expect(f.git.PullRequests()).To(HaveExactElements(HaveField("Body", Not(ContainSubstring("suspended")))))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(costOfOpen))

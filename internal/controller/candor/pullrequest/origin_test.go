@@ -218,8 +218,7 @@ func TestAnUnchangedRepositoryIsNotRenderedAgain(t *testing.T) {
 	f.git.Commit("main", map[string]string{"apps/base/kustomization.yaml": "resources:\n- web.yaml\n"})
 	f.expect(u, poll, "PullRequestOpen")
 	f.git.Commit("main", map[string]string{"README.md": "text"})
-	f.Expect(f.countCheck(u, "PullRequestOpen").requests).To(Equal(8),
-		"also the pull request's branch with its commit and its two kinds of checks, the root directory, and the other pull requests")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 3}), "the head, its root directory, and the open pull requests")
 }
 
 func TestAWaitingPullRequestIsNotRenderedAgain(t *testing.T) {
