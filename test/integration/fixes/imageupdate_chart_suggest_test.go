@@ -131,7 +131,7 @@ var _ = Describe("In the mode Suggest, a release", Label("scenario"), func() {
 			And(HaveField("Chart.Version", "1.0.5"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))))
 	})
 
-	It("is not rendered again at once if the manager stopped during the rendering", Label("scenario"), func(ctx SpecContext) {
+	It("is not rendered again at once if the manager was killed during the rendering", Label("scenario"), func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.charts.Intercept(func(_ http.ResponseWriter, r *http.Request) bool {
@@ -139,14 +139,24 @@ var _ = Describe("In the mode Suggest, a release", Label("scenario"), func() {
 			return true
 		})
 		t.suggest(ctx, "", "")
+		var updates candorv1alpha1.ImageUpdateList
 		Eventually(func() ([]candorv1alpha1.ImageUpdate, error) { // the manager does not become idle
 			clock.Step(idlePoll)
-			var updates candorv1alpha1.ImageUpdateList
 			err := cluster.Client.List(ctx, &updates, client.InNamespace(t.name))
 			return updates.Items, err
 		}).WithPolling(idlePoll).Should(And(HaveLen(2), HaveEach(HaveField("Status.Rendering", Not(BeNil())))))
 		running.Stop()
 		running = nil
+
+		By("restoring the records, which only an orderly stop removes")
+		for _, killed := range updates.Items {
+			var u candorv1alpha1.ImageUpdate
+			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(&killed), &u)).To(Succeed())
+			Expect(u.Status.Rendering).To(BeNil())
+			u.Status.Rendering = killed.Status.Rendering
+			Expect(cluster.Client.Status().Update(ctx, &u)).To(Succeed())
+		}
+
 		t.charts.Intercept(nil)
 		renderings := renderer.Count()
 		restart(ctx, nil)
