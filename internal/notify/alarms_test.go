@@ -315,7 +315,9 @@ func TestEachPartOfARejectedMessageRecordsItsAlarms(t *testing.T) {
 }
 
 func TestARequestToMergeWaitsForItsLinkAndNamesItsNamespace(t *testing.T) {
-	for name, wait := range map[string]*candorv1alpha1.PullRequestWait{"a check in Git": nil, "another scan": {Reason: candorv1alpha1.WaitScan}} {
+	for name, wait := range map[string]*candorv1alpha1.PullRequestWait{
+		"a check in Git": nil, "another scan": {Reason: candorv1alpha1.WaitScan}, "a burst": {Reason: candorv1alpha1.WaitPace},
+	} {
 		t.Run(name, func(t *testing.T) {
 			s := newChannel(t, []string{backlog})
 			u := s.propose("search", 7)

@@ -159,10 +159,10 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 	return pending, timeRemaining(oldest, r.GroupingDelay, r.now)
 }
 
-// awaitsCheck reports whether a pull request can follow as soon as Candor has scanned the offer again, or has checked it in Git.
+// awaitsCheck reports whether a pull request can follow without a person and within hours: after another scan, a check in Git, or its turn.
 func awaitsCheck(step nextstep.Step) bool {
-	isChecking := step.Reason == candorv1alpha1.ReasonNoProposal || step.Reason == string(candorv1alpha1.WaitScan)
-	return isChecking && step.State == nextstep.Waiting && step.PullRequest == ""
+	reasons := []string{candorv1alpha1.ReasonNoProposal, string(candorv1alpha1.WaitScan), string(candorv1alpha1.WaitPace)}
+	return slices.Contains(reasons, step.Reason) && step.State == nextstep.Waiting && step.PullRequest == ""
 }
 
 // offerTime returns since when u's offer can be announced. After a trial or the minimum age, u has been Ready for days, so the opening of
