@@ -6,6 +6,7 @@ package gitexport
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -89,6 +90,14 @@ func (i *Import) describeGaps() []string {
 		return c.CRNamespace != "" || c.Reason == fleetmanagementv1alpha1.ConflictName
 	}
 	for _, d := range i.collectorDiscoveries {
+		if !selectsAll(d.Spec.Selector) {
+			gaps = append(gaps, fmt.Sprintf("CollectorDiscovery %s has a selector, so the export can lack collectors.", d.Name))
+		}
+		if !d.Spec.IncludeInactive {
+			gaps = append(gaps, fmt.Sprintf("CollectorDiscovery %s imports no inactive collectors, so the export can lack their attributes. "+
+				"To import them, set spec.includeInactive to true.", d.Name))
+		}
+
 		isCutOff := int(d.Status.ConflictsTotal) > len(d.Status.Conflicts)
 		if isCutOff || slices.ContainsFunc(d.Status.Conflicts, isMissing) {
 			gaps = append(gaps, fmt.Sprintf("CollectorDiscovery %s reports %s. The export omits each collector that has no Collector in "+
@@ -96,4 +105,14 @@ func (i *Import) describeGaps() []string {
 		}
 	}
 	return gaps
+}
+
+// anyValue matches a matcher that every collector satisfies, such as collector.os=~".*".
+var anyValue = regexp.MustCompile(`^[^=!]+=~\s*("\.\*"|\.\*)\s*$`)
+
+func selectsAll(selector fleetmanagementv1alpha1.CollectorDiscoverySelector) bool {
+	if len(selector.Matchers) == 0 {
+		return len(selector.CollectorIDs) == 0
+	}
+	return !slices.ContainsFunc(selector.Matchers, func(matcher string) bool { return !anyValue.MatchString(matcher) })
 }

@@ -51,6 +51,18 @@ func TestOnlyACompleteImportIsExported(t *testing.T) {
 		}},
 
 		"a discovery has a selector": {note: "selector", change: func(c cluster) { c.pipelineDiscovery.Spec.Selector.Enabled = new(true) }},
+		"a matcher selects all collectors": {change: func(c cluster) {
+			c.collectorDiscovery.Spec.Selector.Matchers = []string{`collector.os=~".*"`}
+		}},
+		"a matcher selects some collectors": {note: "can lack collectors", change: func(c cluster) {
+			c.collectorDiscovery.Spec.Selector.Matchers = []string{`collector.os=~".*"`, `env="prod"`}
+		}},
+		"IDs select the collectors": {note: "can lack collectors", change: func(c cluster) {
+			c.collectorDiscovery.Spec.Selector.CollectorIDs = []string{"edge"}
+		}},
+		"inactive collectors are omitted": {note: "includeInactive", change: func(c cluster) {
+			c.collectorDiscovery.Spec.IncludeInactive = false
+		}},
 		"Grafana manages a pipeline": {note: "Grafana manages: logs", change: func(c cluster) {
 			c.pipeline.Status.Source = &fleetmanagementv1alpha1.ObservedSource{Type: "Grafana"}
 		}},
@@ -99,4 +111,36 @@ func TestAPipelineWithTwoCopiesGetsOneManifest(t *testing.T) {
 	first, second := newCopy(newLive("logs", "x { }")), newCopy(newLive("logs", "x { }"))
 	second.Name = "another"
 	NewWithT(t).Expect(exportAll(t, options, first, second).Pipelines).To(Equal(1))
+}
+
+func TestAManifestReplacesOnlyThePipelineOfAnEarlierExport(t *testing.T) {
+	for name, test := range map[string]struct {
+		specName, id, importMode string
+		isAccepted               bool
+	}{
+		"an earlier export":                 {specName: "node_logs", id: "node_logs", isAccepted: true},
+		"an earlier export without a state": {specName: "node_logs", isAccepted: true},
+		"a read-only copy":                  {specName: "node_logs", id: "node_logs", importMode: fleetmanagementv1alpha1.ImportModeReadOnly},
+		"another pipeline":                  {specName: "other", id: "other"},
+		"another pipeline in a name scope":  {specName: "node_logs", id: "other"},
+		"a pipeline that was not sent yet":  {specName: "other"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			existing := &fleetmanagementv1alpha1.Pipeline{}
+			existing.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: test.importMode}
+			existing.Spec.Name, existing.Status.ID = test.specName, test.id
+
+			imported := NewImport("imported")
+			discovery, _ := newDiscoveries(1, 0)
+			imported.Add(discovery)
+			imported.Add(newCopy(newLive("node_logs", "x { }")))
+			_, err := imported.Export(Options{Existing: map[string]*fleetmanagementv1alpha1.Pipeline{"node-logs": existing}})
+
+			if test.isAccepted {
+				NewWithT(t).Expect(err).NotTo(HaveOccurred())
+			} else {
+				NewWithT(t).Expect(err).To(MatchError(ContainSubstring("node-logs")))
+			}
+		})
+	}
 }

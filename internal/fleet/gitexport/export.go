@@ -12,11 +12,13 @@ package gitexport
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/fleet/wording"
 )
 
 // These paths are relative to the directory of an export. The subdirectories hold only manifests, so "kubectl apply -f" accepts them.
@@ -30,6 +32,8 @@ const (
 type Options struct {
 	// PipelineNamespace is the namespace of the exported Pipelines.
 	PipelineNamespace string
+	// Existing has the Pipelines that are already in PipelineNamespace, by their names.
+	Existing map[string]*fleetmanagementv1alpha1.Pipeline
 	// IgnoresNameScope is true if the pipelines must keep their names although the manager has a name scope.
 	IgnoresNameScope bool
 }
@@ -59,7 +63,7 @@ type File struct {
 	Source *fleetmanagementv1alpha1.ObservedSource
 }
 
-// Export returns the manifests, or an error if the import is incomplete.
+// Export returns the manifests, or an error if the import is incomplete or a manifest would replace an unrelated Pipeline.
 func (i *Import) Export(options Options) (*Export, error) {
 	if err := i.checkComplete(); err != nil {
 		return nil, err
@@ -70,10 +74,18 @@ func (i *Import) Export(options Options) (*Export, error) {
 	for _, p := range i.pipelines {
 		names = append(names, naming{remote: p.Status.SyncedName, resource: p.Name})
 	}
+	var taken []string
 	for n, name := range chooseNames(names) {
+		if existing := options.Existing[name]; existing != nil && !managesOriginal(existing, i.pipelines[n]) {
+			taken = append(taken, name)
+		}
 		file := renderPipeline(i.pipelines[n], name, options)
 		file.Path = filePath(PipelineDirectory, name)
 		export.Files = append(export.Files, file)
+	}
+	if len(taken) > 0 {
+		return nil, fmt.Errorf("the manifests would replace these Pipelines in namespace %s, which are read-only copies or belong to other "+
+			"pipelines: %s. Select another namespace with --pipeline-namespace", options.PipelineNamespace, wording.Join(taken))
 	}
 
 	for n, name := range chooseNames(i.collectorNames) {
@@ -85,6 +97,19 @@ func (i *Import) Export(options Options) (*Export, error) {
 	slices.SortFunc(export.Files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	export.Files = append(export.Files, renderKustomization(export.Files))
 	return export, nil
+}
+
+// managesOriginal reports whether an existing Pipeline is meant for the pipeline of an imported copy, as it is after an earlier export. A
+// copy is not, because it keeps its annotation when a manifest is applied, and Candor would never send that manifest.
+func managesOriginal(existing, imported *fleetmanagementv1alpha1.Pipeline) bool {
+	switch {
+	case isCopy(existing):
+		return false
+	case existing.Status.ID != "": // with a name scope, equal names do not mean the same pipeline
+		return existing.Status.ID == imported.Status.ID
+	default:
+		return cmp.Or(existing.Spec.Name, existing.Name) == imported.Status.SyncedName
+	}
 }
 
 // naming has the name or ID of a pipeline or collector, and the name of its imported resource, which usually ends with a hash.

@@ -74,6 +74,7 @@ func newDiscoveries(pipelines, collectors int32) (*fleetmanagementv1alpha1.Pipel
 		Status:     fleetmanagementv1alpha1.PipelineDiscoveryStatus{PipelinesObserved: pipelines, PipelinesManaged: pipelines, Conditions: ready()},
 	}, &fleetmanagementv1alpha1.CollectorDiscovery{
 		ObjectMeta: importedMeta("stack"),
+		Spec:       fleetmanagementv1alpha1.CollectorDiscoverySpec{IncludeInactive: true},
 		Status:     fleetmanagementv1alpha1.CollectorDiscoveryStatus{CollectorsObserved: collectors, CollectorsManaged: collectors, Conditions: ready()},
 	}
 }

@@ -75,11 +75,8 @@ func (i *Import) Add(resource metav1.Object) {
 }
 
 func (i *Import) addPipeline(p *fleetmanagementv1alpha1.Pipeline) {
-	hasGrafanaSource := p.Spec.Source != nil && p.Spec.Source.Type == fleetmanagementv1alpha1.SourceGrafana
-	isCopy := hasGrafanaSource || p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode] == fleetmanagementv1alpha1.ImportModeReadOnly
-
 	switch {
-	case !isCopy: // its spec can differ from the pipeline, and the exported Pipeline could not adopt that
+	case !isCopy(p): // its spec can differ from the pipeline, and the exported Pipeline could not adopt that
 		i.notCopies = append(i.notCopies, p.Name)
 		return
 	case p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineStale] == "true":
@@ -95,6 +92,11 @@ func (i *Import) addPipeline(p *fleetmanagementv1alpha1.Pipeline) {
 		return
 	}
 	i.pipelines = append(i.pipelines, p)
+}
+
+func isCopy(p *fleetmanagementv1alpha1.Pipeline) bool {
+	hasGrafanaSource := p.Spec.Source != nil && p.Spec.Source.Type == fleetmanagementv1alpha1.SourceGrafana
+	return hasGrafanaSource || p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode] == fleetmanagementv1alpha1.ImportModeReadOnly
 }
 
 func (i *Import) addCollector(c *fleetmanagementv1alpha1.Collector) {

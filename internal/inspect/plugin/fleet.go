@@ -41,9 +41,14 @@ func completeDirectory(*cobra.Command, []string, string) ([]string, cobra.ShellC
 
 // listManifests returns the paths of the YAML files in the subdirectories of an export.
 func listManifests(directory string) ([]string, error) {
+	return listYAMLFiles(filepath.Join(directory, gitexport.PipelineDirectory), filepath.Join(directory, gitexport.CollectorDirectory))
+}
+
+// listYAMLFiles returns the paths of the YAML files at any depth in the directories, which need not exist.
+func listYAMLFiles(directories ...string) ([]string, error) {
 	var paths []string
-	for _, name := range []string{gitexport.PipelineDirectory, gitexport.CollectorDirectory} {
-		err := filepath.WalkDir(filepath.Join(directory, name), func(path string, entry fs.DirEntry, err error) error {
+	for _, directory := range directories {
+		err := filepath.WalkDir(directory, func(path string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() && slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(path)) {
 				paths = append(paths, path)
 			}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,6 +28,8 @@ import (
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
+
+const omitManifest = "delete the file and its line in " + gitexport.KustomizationFile
 
 func (o *options) newFleetExportCommand() *cobra.Command {
 	var options gitexport.Options
@@ -40,12 +43,13 @@ that discoveries have imported into a namespace. The directory gets:
 - pipelines: a Pipeline for each pipeline that Grafana itself does not manage.
 - collectors: a Collector for each collector with remote attributes, without
   those of policies and syncs. It has the imported one's name and namespace.
-- kustomization.yaml: the list of these files.
+- kustomization.yaml: the list of these files. An existing one is only extended.
 
 The command warns about each file whose pipeline another tool manages, and each
 line that looks like a password or token. It can miss a secret with an unusual
-name. It writes nothing if the import is incomplete, or if an existing file
-differs. It never deletes a file, and changes nothing in the cluster.`,
+name. It writes nothing if the import is incomplete, if a manifest would replace
+an unrelated Pipeline, or if an existing file differs. It never deletes a file,
+and changes nothing in the cluster.`,
 		Example: "  kubectl candor fleet export fleet -n imported",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			export, err := o.readFleetExport(cmd.Context(), options)
@@ -79,20 +83,27 @@ func (o *options) readFleetExport(ctx context.Context, options gitexport.Options
 	}
 
 	imported := gitexport.NewImport(namespace)
-	err = readFleetResources(ctx, c, imported, []string{namespace}, &fleetmanagementv1alpha1.Pipeline{}, &fleetmanagementv1alpha1.Collector{})
+	err = readFleetResources(ctx, c, imported.Add, []string{namespace},
+		&fleetmanagementv1alpha1.Pipeline{}, &fleetmanagementv1alpha1.Collector{})
 	if err != nil {
 		return nil, err
 	}
-	err = readFleetResources(ctx, c, imported, imported.DiscoveryNamespaces(),
+	err = readFleetResources(ctx, c, imported.Add, imported.DiscoveryNamespaces(),
 		&fleetmanagementv1alpha1.PipelineDiscovery{}, &fleetmanagementv1alpha1.CollectorDiscovery{})
 	if err != nil {
+		return nil, err
+	}
+
+	options.Existing = map[string]*fleetmanagementv1alpha1.Pipeline{}
+	addExisting := func(p metav1.Object) { options.Existing[p.GetName()] = p.(*fleetmanagementv1alpha1.Pipeline) }
+	if err := readFleetResources(ctx, c, addExisting, []string{options.PipelineNamespace}, &fleetmanagementv1alpha1.Pipeline{}); err != nil {
 		return nil, err
 	}
 	return imported.Export(options)
 }
 
-// readFleetResources adds all resources with the types of the empty ones to an import. A partial list is an error.
-func readFleetResources(ctx context.Context, c resourceReader, into *gitexport.Import, namespaces []string, empty ...client.Object) error {
+// readFleetResources calls add for all resources with the types of the empty ones. A partial list is an error.
+func readFleetResources(ctx context.Context, c resourceReader, add func(metav1.Object), namespaces []string, empty ...client.Object) error {
 	l := &lister{client: c, scope: load.Grant{Namespaces: namespaces}}
 	for _, resource := range empty {
 		kind := &load.Kind{
@@ -102,7 +113,7 @@ func readFleetResources(ctx context.Context, c resourceReader, into *gitexport.I
 		var undecodable error
 		listing := l.List(ctx, kind, func(item load.Item) {
 			if resource, isDecoded := item.Value.(client.Object); isDecoded {
-				into.Add(resource)
+				add(resource)
 			} else {
 				undecodable = fmt.Errorf("%s %s cannot be decoded: correct or delete it", kind.Kind, item.Name)
 			}
@@ -123,6 +134,9 @@ func readFleetResources(ctx context.Context, c resourceReader, into *gitexport.I
 }
 
 func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Export, overwrites bool) error {
+	if err := keepKustomization(directory, export); err != nil {
+		return err
+	}
 	existing, err := listManifests(directory)
 	if err != nil {
 		return err
@@ -153,7 +167,7 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 	// The warnings come first, because a failure can leave some of the files behind.
 	warnings := describeFleetWarnings(directory, export)
 	for _, path := range sets.List(leftovers) {
-		warnings = append(warnings, fmt.Sprintf("%s is not part of this export, so %s omits it.", path, gitexport.KustomizationFile))
+		warnings = append(warnings, fmt.Sprintf("%s is not part of this export. If it is obsolete, %s.", path, omitManifest))
 	}
 	printWarnings(cmd, "", warnings)
 
@@ -173,12 +187,49 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 	return nil
 }
 
+// keepKustomization replaces the export's Kustomization with an extension of the directory's own, if that exists.
+func keepKustomization(directory string, export *gitexport.Export) error {
+	path := filepath.Join(directory, gitexport.KustomizationFile)
+	stored, err := os.ReadFile(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return checkNoOtherManifests(directory, export)
+	}
+	if err != nil {
+		return err
+	}
+
+	extended, err := export.ExtendKustomization(stored)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	export.Files[len(export.Files)-1].Data = extended
+	return nil
+}
+
+// checkNoOtherManifests is for a directory without a Kustomization. Flux and Argo CD apply its files, and would prune those that a new
+// Kustomization omits.
+func checkNoOtherManifests(directory string, export *gitexport.Export) error {
+	paths, err := listYAMLFiles(directory)
+	if err != nil {
+		return err
+	}
+	others := sets.New(paths...)
+	for _, file := range export.Files {
+		others.Delete(filepath.Join(directory, file.Path))
+	}
+	if others.Len() > 0 {
+		return fmt.Errorf("nothing was written, because a new %s would omit these files: %s. Export into another directory",
+			gitexport.KustomizationFile, wording.Join(sets.List(others)))
+	}
+	return nil
+}
+
 func describeFleetWarnings(directory string, export *gitexport.Export) []string {
 	var tools, characters, secrets []string
 	for _, file := range export.Files {
 		path := filepath.Join(directory, file.Path)
 		if file.Source != nil {
-			tools = append(tools, fmt.Sprintf("%s is managed by another tool (%s). Stop that tool, or delete the file.", path, file.Source.Type))
+			tools = append(tools, fmt.Sprintf("%s is managed by another tool (%s). Stop that tool, or %s.", path, file.Source.Type, omitManifest))
 		}
 		if file.DefeatsKustomize {
 			characters = append(characters, fmt.Sprintf("%s has a control character or the key <<, which Kustomize would change. Remove it.", path))

@@ -24,7 +24,8 @@ func newFleetImport(t *testing.T) *storedResources {
 	s := &storedResources{}
 	for _, text := range []string{
 		`{kind: PipelineDiscovery, metadata: {namespace: imported, name: stack}, status: {pipelinesObserved: 1, ` + ready + `}}`,
-		`{kind: CollectorDiscovery, metadata: {namespace: admin, name: stack}, spec: {targetNamespace: imported}, status: {` + ready + `}}`,
+		`{kind: CollectorDiscovery, metadata: {namespace: admin, name: stack}, spec: {targetNamespace: imported, includeInactive: true},
+		  status: {` + ready + `}}`,
 		`{kind: Pipeline, metadata: {namespace: imported, name: node-logs-abc, annotations: {fleetmanagement.grafana.com/import-mode: read-only}},
 		  spec: {contents: "a {\n password = \"hunter2\"\n}"}, status: {id: "1", syncedName: node_logs, source: {type: Git, namespace: a}, ` + ready + `}}`,
 		`{kind: Collector, metadata: {namespace: imported, name: edge-abc, labels: {fleetmanagement.grafana.com/discovery-namespace: admin}},
@@ -69,6 +70,19 @@ func TestFleetExportOverwritesOnlyOnRequest(t *testing.T) {
 	g.Expect(export("--overwrite")).To(And(ContainSubstring("1 replaced"), ContainSubstring(leftover)))
 	g.Expect(os.ReadFile(edited)).To(ContainSubstring("node_logs"))
 	g.Expect(leftover).To(BeARegularFile())
+}
+
+func TestFleetExportKeepsTheOtherManifestsOfADirectory(t *testing.T) {
+	g, s, directory := NewWithT(t), newFleetImport(t), t.TempDir()
+	kustomization := filepath.Join(directory, "kustomization.yaml")
+	g.Expect(os.WriteFile(filepath.Join(directory, "own.yaml"), nil, 0o600)).To(Succeed())
+	_, messages := s.run(t, "fleet", "export", directory, "-n=imported", "--overwrite")
+	g.Expect(messages).To(And(HavePrefix("error: "), ContainSubstring("own.yaml")))
+	g.Expect(kustomization).NotTo(BeAnExistingFile())
+
+	g.Expect(os.WriteFile(kustomization, []byte("resources:\n- own.yaml\n"), 0o600)).To(Succeed())
+	s.run(t, "fleet", "export", directory, "-n=imported", "--overwrite")
+	g.Expect(os.ReadFile(kustomization)).To(And(ContainSubstring("own.yaml"), ContainSubstring("pipelines/node-logs.yaml")))
 }
 
 func TestFleetExportWritesNothingAfterAnError(t *testing.T) {
