@@ -207,12 +207,17 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		return lifecycle.SyncResult{}, err
 	}
 	s.updatePaused(p)
+	if p.Status.Inherited { // skippedResult compares such a Pipeline with its pipeline
+		if err := s.Inventory.Ensure(ctx); err != nil {
+			return lifecycle.SyncResult{}, err
+		}
+	}
 	if pipelines.IsDryRun(p) {
 		return s.dryRun(ctx, p)
 	}
 	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionValidated)
 	if p.Spec.Paused {
-		return s.skippedResult(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
+		return s.skippedResult(ctx, p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
 	}
 
 	if err := s.ensureInventory(ctx, p); err != nil {
@@ -534,12 +539,12 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 
 // skippedResult returns the SyncResult for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
 // remains ready.
-func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
+func (s *PipelineSyncer) skippedResult(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
 	drifted := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
 	want, elsewhere := s.desiredPipeline(p), p.Status.ManagedElsewhere
 	switch {
-	case p.Status.SyncedHash != pipelines.Hash(want), p.Status.Inherited: // Candor has not sent this spec
+	case p.Status.SyncedHash != pipelines.Hash(want), pipelines.HasInheritedDifference(s.buildInput(ctx, p)): // Candor has not sent this spec
 	case elsewhere != nil && elsewhere.MismatchTime == nil:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonManagedElsewhere, Message: pipelines.DescribeElsewhere(elsewhere, want.Name), Silent: true}
 	case elsewhere == nil && exists:

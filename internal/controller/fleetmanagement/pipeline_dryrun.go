@@ -24,7 +24,7 @@ func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.
 		return lifecycle.SyncResult{}, err
 	}
 	lifecycle.SetCondition(p, s.Clock.Now(), validated)
-	return s.skippedResult(p, fleetmanagementv1alpha1.ReasonDryRun,
+	return s.skippedResult(ctx, p, fleetmanagementv1alpha1.ReasonDryRun,
 		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation. See the Validated condition."), nil
 }
 

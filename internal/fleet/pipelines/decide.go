@@ -278,6 +278,11 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	case d.Live == nil:
 		d.Action, d.Reason = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted
 		d.Message = fmt.Sprintf("Another client deleted pipeline %q. Delete the Pipeline, or set spec.driftPolicy to Correct to recreate the pipeline.", want.Name)
+	case d.IsInherited && in.mayBeCopied(*d.Live): // Correct would rename and overwrite the original
+		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
+		d.Message = fmt.Sprintf("The spec was not sent, because the %s annotation has linked this Pipeline to a pipeline with another name, %q. "+
+			"If the manifest is a copy, delete the Pipeline, which keeps that pipeline, and create it again; otherwise, copy the differences (%s) "+
+			"from Grafana to the spec.", fleetmanagementv1alpha1.AnnotationPipelineID, d.Live.Name, strings.Join(fields, ", "))
 	case d.IsInherited:
 		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
 		d.Message = fmt.Sprintf("The spec was not sent, because the pipeline has differed from it since Candor began to manage it (differences: %s). "+

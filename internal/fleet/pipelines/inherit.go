@@ -37,6 +37,12 @@ func InheritMirrored(p *fleetmanagementv1alpha1.Pipeline, name string) {
 	}
 }
 
+// HasInheritedDifference reports whether in.Pipeline is inherited and differs from its live pipeline. The status alone does not show that,
+// because a Pipeline that is paused or in a dry run stays inherited even if it matches.
+func HasInheritedDifference(in Input) bool {
+	return in.Pipeline.Status.Inherited && !Decide(in).IsFirstMatch
+}
+
 // isInherited reports whether a difference between the spec and the live pipeline, which can be nil, is older than Candor's management of
 // that pipeline. Another client has made such a difference while it was free to do so.
 func (in Input) isInherited(want fleetclient.Pipeline, live *fleetclient.Pipeline) bool {

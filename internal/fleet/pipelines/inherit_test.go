@@ -81,6 +81,29 @@ func TestOnlyAnInheritedPipelineHasAFirstMatch(t *testing.T) {
 	g.Expect(Decide(newInput(live, withAppliedSpec("1"), withPipelineID("1"))).IsFirstMatch).To(BeFalse())
 }
 
+func TestAnInheritedPipelineThatMatchesHasNoDifference(t *testing.T) {
+	g := NewWithT(t)
+	same, edited := fakeLive{livePipeline("1", "metrics")}, fakeLive{livePipeline("1", "metrics", changeContents)}
+	for _, inherit := range []func(*Input){withLegacyStatus("1", 2), asFormerMirror} {
+		g.Expect(HasInheritedDifference(newInput(same, inherit))).To(BeFalse())
+		g.Expect(HasInheritedDifference(newInput(edited, inherit))).To(BeTrue())
+		g.Expect(HasInheritedDifference(newInput(fakeLive{}, inherit))).To(BeTrue())
+	}
+	g.Expect(HasInheritedDifference(newInput(edited, withAppliedSpec("1")))).To(BeFalse(), "later drift")
+}
+
+func TestAStoredCopyIsNotAdvisedToOverwriteTheOriginal(t *testing.T) {
+	g, original := NewWithT(t), livePipeline("7", "original")
+	in := newInput(fakeLive{original}, withPipelineID("7"), withAppliedSpec("7"))
+	in.Pipeline.Status.Inherited = true
+	d := Decide(in)
+	g.Expect(d.Action).To(Equal(None))
+	g.Expect(d.Message).To(And(ContainSubstring("create it again"), Not(ContainSubstring("driftPolicy"))))
+
+	g.Expect(ShouldOrphan(in, original)).To(BeTrue())
+	g.Expect(Decide(newInput(fakeLive{original}, withPipelineID("7"))).Action).To(Equal(Create))
+}
+
 func TestAChangedSpecIsNotInherited(t *testing.T) {
 	g := NewWithT(t)
 

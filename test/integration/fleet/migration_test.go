@@ -63,9 +63,14 @@ var _ = Describe("A Pipeline created by fleet-management-operator", Label("scena
 		env.createMigratedPipeline(ctx, "edited", env.addRemotePipeline("edited", setContents(editedContents)), "Synced")
 		env.createMigratedPipeline(ctx, "paused", env.addRemotePipeline("paused", disable), "Synced",
 			func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true })
+		env.createMigratedPipeline(ctx, "same-paused", env.addRemotePipeline("same_paused"), "Synced", withName("same_paused"),
+			func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true })
 		env.createMigratedPipeline(ctx, "deleted", "404", "Synced")
 		env.startManager(ctx)
 		eventually(env, func() string { return env.pipelineStatus(ctx, "paused").SyncedHash }).ShouldNot(BeEmpty())
+		eventually(env, func() string { return env.pipelineStatus(ctx, "same-paused").SyncedHash }).ShouldNot(BeEmpty())
+		Expect(env.pipelineReady(ctx, "same-paused")()).To(Equal("True/Synced"))
+		Expect(env.pipelineReady(ctx, "paused")()).To(Equal("False/Paused"))
 		env.patchPipeline(ctx, "paused", `{"spec": {"paused": false}}`)
 		eventually(env, env.pipelineDrifted(ctx, "paused")).Should(Equal("True/RemoteModified"))
 		eventually(env, env.pipelineDrifted(ctx, "edited")).Should(Equal("True/RemoteModified"))
