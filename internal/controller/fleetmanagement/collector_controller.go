@@ -164,7 +164,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 
-	if err := s.updateFinalizer(ctx, c, live, plan.Owners); err != nil {
+	if err := s.updateFinalizer(ctx, c, plan.Owners); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
 	effective := effectiveAttributes(live, plan, desired, rejected)
@@ -211,7 +211,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 
 // updateFinalizer is for a Collector whose attributes need no change. Its deletion can still change them, even if Candor has never sent a
 // request, because releasePolicy Remove also deletes a value that the collector already had.
-func (s *CollectorSyncer) updateFinalizer(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector,
+func (s *CollectorSyncer) updateFinalizer(ctx context.Context, c *fleetmanagementv1alpha1.Collector,
 	owners []fleetmanagementv1alpha1.AttributeOwner,
 ) error {
 	switch {
