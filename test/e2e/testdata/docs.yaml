@@ -335,6 +335,7 @@ pages:
       kubectl get fmcol -n imported -o name | xargs -n 1 kubectl patch -n imported --type=merge -p '{"spec": {"remoteAttributes": {"rack": "7"}}}'
   after: |
     kubectl get fmp -n pipelines -o json | jq -e '[.items[].spec.deletionPolicy] | unique == ["Delete"]'
+    kubectl get fmpd,fmp -n imported -o json | jq -e '.items == []'
 
 - files: docs/guides/fleet/rollout.md
   replace:
