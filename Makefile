@@ -199,7 +199,7 @@ lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Check the code, the GitHub workf
 	cd test/checks && $(GOLANGCI_LINT) run ./...
 	$(GOLANGCI_LINT) run --config .golangci-api.yml ./api/...
 	go run ./hack/docgen -messages dist/messages.md
-	$(VALE) $(wildcard *.md) docs charts dist/messages.md
+	$(VALE) $(wildcard *.md) hack/README.md test/README.md docs charts dist/messages.md
 
 .PHONY: vulncheck
 vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the code

@@ -191,5 +191,7 @@ nav:
   - Changelog: project/changelog.md
   - Security policy: project/security-policy.md
   - Contributing: project/contributing.md
+  - Tests: project/tests.md
+  - Tools and libraries: project/tools.md
   - Architecture: architecture.md
   - Releases: packaging.md

@@ -1,6 +1,7 @@
 # Functions for .ci/full that list the files which a stage can read. A stage reads all files, unless list_sources names an exception.
 
-documentation=(docs ':(glob)*.md' mkdocs.yml)
+for_contributors=(CONTRIBUTING.md hack/README.md test/README.md)
+documentation=(docs ':(glob)*.md' mkdocs.yml "${for_contributors[@]}")
 # The programs and manifests that other stages build do not depend on these files.
 unit_and_integration_tests=('api/*_test.go' 'cmd/*_test.go' 'internal/*_test.go' test/integration)
 
@@ -42,7 +43,7 @@ list_sources() {
   test-long | test-race) list_files_except "${documentation[@]}" test/e2e test/checks && list_named_pages ;;
   bundle-validate | test-release) list_files_except "${unit_and_integration_tests[@]}" ;;
   # These stages follow the guides. The references have no steps.
-  olm | scan | upgrade | e2e | trivy | guide) list_files_except "${unit_and_integration_tests[@]}" docs/reference CONTRIBUTING.md ;;
+  olm | scan | upgrade | e2e | trivy | guide) list_files_except "${unit_and_integration_tests[@]}" docs/reference "${for_contributors[@]}" ;;
   argocd) list_files_except "${unit_and_integration_tests[@]}" "${documentation[@]}" ;;
   *) list_files . ;;
   esac

@@ -1,7 +1,7 @@
 """Makes repository links work on the site.
 
-The pages are written for GitHub, where they link to files outside docs/. README.md, CHANGELOG.md, CONTRIBUTING.md and
-SECURITY.md become site pages so that mkdocs checks their links too. Links to other files point to GitHub.
+The pages are written for GitHub, where they link to files outside docs/. The files in ROOT_PAGES
+become site pages so that mkdocs checks their links too. Links to other files point to GitHub.
 All addresses are those of the repository that publishes the site.
 """
 
@@ -17,6 +17,8 @@ ROOT_PAGES = {
     "README.md": "project/readme.md",
     "CHANGELOG.md": "project/changelog.md",
     "CONTRIBUTING.md": "project/contributing.md",
+    "test/README.md": "project/tests.md",
+    "hack/README.md": "project/tools.md",
     "SECURITY.md": "project/security-policy.md",
 }
 SOURCES = {page: source for source, page in ROOT_PAGES.items()}

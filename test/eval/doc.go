@@ -22,7 +22,7 @@
 //
 // The evaluation stops if the LLM provider rate-limits the requests. In that case, lower maxConcurrent and run the command again.
 //
-// Without any variables, the command installs llama.cpp and SmolLM2 (see CONTRIBUTING.md) and scores that model.
+// Without any variables, the command installs llama.cpp and SmolLM2 (see test/README.md) and scores that model.
 //
 // The command prints each response when it arrives. If you interrupt the command, it scores the cases that are complete.
 //
