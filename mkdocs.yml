@@ -82,7 +82,6 @@ nav:
   - How Candor works: concepts/overview.md
   - Comparison with alternatives: concepts/comparison.md
 - Triage:
-  - Findings: concepts/findings.md
   - Select problems with a policy: guides/findings/policies.md
   - Set deadlines: guides/findings/deadlines.md
   - Put exploited vulnerabilities first: guides/findings/prioritize.md

@@ -144,7 +144,7 @@ pages:
     kubectl apply -n team-a -f "$ROOT/config/samples/candor_v1alpha1_signalpolicy.yaml"
     kubectl delete clustersignalpolicy/platform
 
-- files: docs/concepts/findings.md
+- files: docs/concepts/overview.md
   before:
     kubectl wait: | # The cluster cannot pull the image, and a Pod that is not ready proves no fix.
       kubectl scale deployment web -n team-a --replicas=0
