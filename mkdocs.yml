@@ -160,7 +160,6 @@ nav:
   - Hardening: operations/hardening.md
   - Replace the webhook certificate: operations/certificates.md
   - Back up and restore: operations/backup.md
-  - Migrate from another operator: operations/migrate.md
   - Migrate from fleet-management-operator: operations/migrate-fleet.md
   - Migrate from the other Candor: operations/migrate-candor.md
   - Uninstall: operations/uninstall.md

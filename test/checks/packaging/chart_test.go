@@ -223,7 +223,7 @@ func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
 	NewWithT(t).Expect(err).To(MatchError(match.Substrings("signals.enabled", "fleet.enabled")))
 }
 
-// The files in testdata/values were written for other projects' charts. docs/operations/migrate.md promises that users can reuse their
+// The files in testdata/values were written for other projects' charts. docs/operations/migrate-*.md promise that users can reuse their
 // existing values when they migrate.
 func TestValuesFromOtherChartsAreAccepted(t *testing.T) {
 	read := func(t *testing.T, file string) objects {

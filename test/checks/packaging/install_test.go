@@ -59,7 +59,7 @@ func (c cluster) install(name, dir string) {
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
-// upgrade runs the equivalent of the "helm upgrade" command in docs/operations/migrate.md.
+// upgrade runs the equivalent of the "helm upgrade" command in docs/operations/migrate-*.md.
 func (c cluster) upgrade(name, text string) {
 	c.t.Helper()
 	upgrade := action.NewUpgrade(c.helm)

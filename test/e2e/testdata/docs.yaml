@@ -420,7 +420,8 @@ pages:
 
 - files: CHANGELOG.md
 
-- files: docs/operations/migrate.md
+- files: docs/operations/migrate-*.md
+  sections: [Replace the Helm release in place]
   before:
     helm get values: |
       kubectl delete $MANAGER --cascade=foreground
@@ -430,6 +431,7 @@ pages:
     RELEASE: candor
 
 - files: docs/operations/migrate-fleet.md
+  sections: [Migrate from fleet-management-operator, Keep edits from Grafana]
   before:
     kubectl scale: |
       kubectl create deployment old -n NAMESPACE --image=old --replicas=0
@@ -440,6 +442,7 @@ pages:
     RELEASE: candor
 
 - files: docs/operations/migrate-candor.md
+  sections: [Migrate from the other Candor]
   after: kubectl delete configmap candor-settings -n candor-system
 
 - files: docs/operations/install.md
