@@ -44,7 +44,7 @@ type NotifyOptions struct {
 }
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. A cluster with a name also writes the outcome of each update into the merged pull request, for clusters that use it as staging.")
+	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. A cluster with a name also writes the result of each update into the merged pull request, for clusters that use it as staging.")
 	fs.StringVar((*string)(&o.UIURL), "ui-url", "", "Address of the shared page, such as https://candor.example.com. If set, notifications, alerts and pull requests link to the page.")
 	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification. Must be between 0s and 10m.")
 	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between the daily summaries of a sink. The minimum is 1m. Set to 0 to send none.")

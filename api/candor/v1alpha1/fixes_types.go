@@ -71,7 +71,7 @@ type Staging struct {
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
 
-	// clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the outcome of an update into its merged pull
+	// clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the result of an update into its merged pull
 	// request, so both clusters need the mode PullRequest and the same repository.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Staging clusters"
 	// +optional

@@ -121,7 +121,7 @@ spec:
         displayName: Update staging first
         path: fixes.after
       - description: |-
-          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the outcome of an update into its merged pull
+          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the result of an update into its merged pull
           request, so both clusters need the mode PullRequest and the same repository.
         displayName: Staging clusters
         path: fixes.after.clusters
@@ -1660,7 +1660,7 @@ spec:
         displayName: Update staging first
         path: fixes.after
       - description: |-
-          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the outcome of an update into its merged pull
+          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the result of an update into its merged pull
           request, so both clusters need the mode PullRequest and the same repository.
         displayName: Staging clusters
         path: fixes.after.clusters

@@ -52,7 +52,7 @@ func checkStaging(c *Cluster, check *Check) {
 	heard, ownNames := c.listClusterNames()
 	for _, f := range c.listFollowers() {
 		if len(f.After.Clusters) > 0 && f.Mode == candorv1alpha1.FixModeSuggest {
-			check.add(Warning, f.name, "Clusters report their outcomes in Git, which Candor does not read in the mode Suggest. "+
+			check.add(Warning, f.name, "Clusters report their rollout results in Git, which Candor does not read in the mode Suggest. "+
 				"Set spec.fixes.mode to PullRequest, or remove spec.fixes.after.clusters.")
 		}
 		if slices.ContainsFunc(ownNames, func(name string) bool { return staging.ListsCluster(f.After, name) }) {
@@ -141,7 +141,7 @@ func checkStagingClusters(c *Cluster, check *Check, f follower, heard sets.Set[s
 		return
 	}
 
-	fact := "Candor has no outcome from cluster " + strings.Join(silent, " or ")
+	fact := "Candor has no rollout result from cluster " + strings.Join(silent, " or ")
 	if !slices.ContainsFunc(c.listUpdates(), f.holdsBack) {
 		check.add(OK, f.name, fact+", and no update waits for one.")
 		return

@@ -243,7 +243,7 @@ spec:
                     properties:
                       clusters:
                         description: |-
-                          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the outcome of an update into its merged pull
+                          clusters lists the staging clusters by their CANDOR_CLUSTER_NAME. Such a cluster writes the result of an update into its merged pull
                           request, so both clusters need the mode PullRequest and the same repository.
                         items:
                           maxLength: 253
