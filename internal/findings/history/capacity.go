@@ -3,7 +3,8 @@
 
 package history
 
-// The measured need of the Findings that are no longer open. See docs/reference/figures.md.
+// The measured need of the Findings that are no longer open. It follows from the first two rows under "Capacity" in
+// docs/reference/figures.md: bytesPer10000 is the difference of their peaks for each 10,000 ended Findings, rounded up.
 const (
 	defaultMemoryLimit = 512 << 20
 	defaultCapacity    = 15_000
