@@ -18,7 +18,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/textfile"
 	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
@@ -61,13 +60,16 @@ digests that run.
 
 - Each argument names a package, as in xz@5.6.0, litellm==1.82.8, chalk:5.6.1,
   pypi:litellm:1.82.8, a package URL, Maven's coordinates or a Go import path.
-  Further versions can follow it. The name go stands for Go's standard library.
+  Further versions can follow it, and chalk:* stands for every version. The name
+  go stands for Go's standard library.
 - A version also matches those that continue it: 5.6 finds 5.6.1, but not 5.60.
 - A name without a version matches any part of a name. Further words in the same
   argument select containers, as in "xz deploy/web".
-- With -f, the command reads a list with an entry on each line, and skips
-  comments that start with #. A name in a list matches only whole names, or in
-  Maven, Go and system packages, whole words of a name.
+- With -f, the command reads a list with an entry on each line, or a table in
+  CSV or Markdown with a header. It skips comments that start with "# ". A name
+  in a list matches only whole names, or in Maven, Go and system packages, whole
+  words of a name.
+- The output also names the packages that are installed in another version.
 - Any other text is an error.
 
 The output starts with the pull requests and updates that a scan has proven to
@@ -104,15 +106,9 @@ cause than a missing permission.`,
 			run := o.searchVulnerabilities
 			if searchesInstalled {
 				run = o.searchInstalled
-			} else if len(filenames) > 0 {
-				return errors.New("-f reads a list of packages: add --installed")
-			}
-			text, err := readSearchText(cmd, filenames, args)
-			if err != nil {
-				return err
 			}
 
-			matches, g, err := run(cmd, text, contexts)
+			matches, g, err := run(cmd, filenames, args, contexts)
 			switch {
 			case err != nil || !usesExitCode:
 				return err
@@ -137,32 +133,13 @@ cause than a missing permission.`,
 	return cmd
 }
 
-// readSearchText returns the file, if there is one, and the arguments as one text.
-func readSearchText(cmd *cobra.Command, filenames, args []string) (string, error) {
-	var text strings.Builder
-	for _, arg := range args {
-		text.WriteString("," + arg)
-		if strings.Contains(arg, "\n") { // its last line can be a comment
-			text.WriteString("\n")
-		}
-	}
-	typed := strings.TrimPrefix(text.String(), ",")
-	var lists strings.Builder
-	for _, filename := range filenames {
-		content, err := readTextFile(cmd, filename)
-		if err == nil {
-			content, err = textfile.Decode(content)
-		}
-		if err != nil {
-			return "", fmt.Errorf("-f %s: %w", filename, err)
-		}
-		lists.WriteString(string(content) + "\n")
-	}
-	return lists.String() + typed, nil
-}
-
 // searchVulnerabilities runs the cve command without --installed, and returns the number of matches.
-func (o *options) searchVulnerabilities(cmd *cobra.Command, text string, contexts []string) (matches int, _ *grounds, _ error) {
+func (o *options) searchVulnerabilities(cmd *cobra.Command, filenames, args, contexts []string) (matches int, _ *grounds, _ error) {
+	if len(filenames) > 0 {
+		return 0, nil, errors.New("-f reads a list of packages: add --installed")
+	}
+
+	text := strings.Join(args, ",")
 	parsed := triage.ParseQuery(text)
 	query := parsed.WithIDsAsAlternatives() // scripts pass lists such as 'CVE-2024-3094 xz'
 	if query.IsEmpty() {

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/textfile"
 	"github.com/candor-dev/candor/internal/inspect/load"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 	"github.com/candor-dev/candor/internal/watch/listwatch"
@@ -58,9 +59,53 @@ type installedSearch struct {
 	gaps []string
 }
 
+// readPackageQuery reads the files and the arguments. Each list is read by itself, because it can have its own header. The text is that of
+// the arguments, or empty if there is a list.
+func readPackageQuery(cmd *cobra.Command, filenames, args []string) (query triage.PackageQuery, text string, _ error) {
+	add := func(text string) error {
+		part, err := triage.ParsePackageQuery(text)
+		query.Add(part)
+		return err
+	}
+
+	for _, filename := range filenames {
+		content, err := readTextFile(cmd, filename)
+		if err == nil {
+			content, err = textfile.Decode(content)
+		}
+		if err == nil {
+			err = add(string(content) + "\n")
+		}
+		if err != nil {
+			return query, "", fmt.Errorf("-f %s: %w", filename, err)
+		}
+	}
+
+	var words []string
+	for _, arg := range args {
+		if !strings.Contains(arg, "\n") {
+			words = append(words, arg)
+		} else if err := add(arg); err != nil {
+			return query, "", err
+		}
+	}
+
+	text = strings.Join(words, ",")
+	hasList := query.Len() > 0
+	if !hasList || len(words) > 0 {
+		if err := add(text); err != nil {
+			return query, "", err
+		}
+	}
+	if hasList {
+		text = ""
+	}
+	return query, text, nil
+}
+
 // searchInstalled runs cve --installed, and returns the number of matches.
-func (o *options) searchInstalled(cmd *cobra.Command, text string, contexts []string) (matches int, _ *grounds, _ error) {
-	query, err := triage.ParsePackageQuery(text)
+func (o *options) searchInstalled(cmd *cobra.Command, filenames, args, contexts []string) (matches int, _ *grounds, _ error) {
+	query, text, err := readPackageQuery(cmd, filenames, args)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -69,8 +114,11 @@ func (o *options) searchInstalled(cmd *cobra.Command, text string, contexts []st
 		return 0, nil, err
 	}
 
-	g, err := answer(cmd, sources, newInstalledQuestion(query, func(parts [][]triage.Installation, g *grounds) error {
-		items := slices.Concat(parts...)
+	g, err := answer(cmd, sources, newInstalledQuestion(query, func(parts []triage.InstalledResult, g *grounds) error {
+		var items []triage.Installation
+		for _, part := range parts {
+			items = append(items, part.Matches...)
+		}
 		matches = len(items)
 		if err := query.CheckWords(items, g.basis); err != nil {
 			return err
@@ -80,22 +128,22 @@ func (o *options) searchInstalled(cmd *cobra.Command, text string, contexts []st
 		if len(g.basis.Containers) == 0 && len(g.listSearchGaps()) == 0 {
 			g.add([]string{"There is no container to search."})
 		}
-		return o.printInstalled(cmd, items, describeAbsence(query, text, g), g)
+		return o.printInstalled(cmd, items, triage.ListOtherVersions(parts...), describeAbsence(query, text, g), g)
 	}))
 	return matches, g, err
 }
 
-func newInstalledQuestion(query triage.PackageQuery, printResults func([][]triage.Installation, *grounds) error) question[[]triage.Installation] {
-	return question[[]triage.Installation]{
+func newInstalledQuestion(query triage.PackageQuery, printResults func([]triage.InstalledResult, *grounds) error) question[triage.InstalledResult] {
+	return question[triage.InstalledResult]{
 		needsWorkloads: true, print: printResults,
 		fill: func(ctx context.Context, c *cluster, l *lister, search *triage.Search) []string {
 			c.installed = &installedSearch{PackageSearch: triage.NewPackageSearch(query)}
 			return c.installed.read(ctx, c.source, l, search)
 		},
-		ask: func(ctx context.Context, c *cluster) ([]triage.Installation, error) {
-			items, basis, err := c.installed.Run(ctx, c.reports.Planner.Search, c.reports.Basis, c.installed.remedy)
-			for i := range items {
-				items[i].Cluster = c.name
+		ask: func(ctx context.Context, c *cluster) (triage.InstalledResult, error) {
+			result, basis, err := c.installed.Run(ctx, c.reports.Planner.Search, c.reports.Basis, c.installed.remedy)
+			for i := range result.Matches {
+				result.Matches[i].Cluster = c.name
 			}
 
 			// The search needs no Findings, so it is complete even without Candor.
@@ -107,7 +155,7 @@ func newInstalledQuestion(query triage.PackageQuery, printResults func([][]triag
 			if usesRHACS && query.RequiresAny(findings.EcosystemCargo, findings.EcosystemComposer, findings.EcosystemNuGet) {
 				c.warnings = append(c.warnings, "The search names a Rust, PHP or .NET library, which RHACS does not list.")
 			}
-			return items, err
+			return result, err
 		},
 	}
 }
@@ -179,10 +227,10 @@ func (l scannerLister) List(ctx context.Context, k *load.Kind, visit func(load.I
 	return l.lister.List(ctx, k, visit)
 }
 
-// describeAbsence returns the verdict for a search without a match. It does not repeat a long text.
+// describeAbsence returns the verdict for a search without a match. It does not repeat a list or a long text.
 func describeAbsence(query triage.PackageQuery, text string, g *grounds) string {
 	absent, subject := text+" was not found", text
-	if strings.Contains(text, "\n") || query.Len() > maxDescribed {
+	if text == "" || query.Len() > maxDescribed {
 		subject = fmt.Sprintf("The list's %s", findings.FormatCount(query.Len(), "package"))
 		absent = fmt.Sprintf("The list has %s, and none was found", findings.FormatCount(query.Len(), "package"))
 	}
@@ -193,7 +241,7 @@ func describeAbsence(query triage.PackageQuery, text string, g *grounds) string 
 	return fmt.Sprintf("%s in %s.", absent, g.describePlace())
 }
 
-func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation, absence string, g *grounds) error {
+func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation, others []triage.OtherVersion, absence string, g *grounds) error {
 	w, gaps := cmd.OutOrStdout(), g.listSearchGaps()
 	owners, containers := countInstallations(items)
 	if isCentralConfigured() { // a match for one entry says nothing about the others
@@ -202,11 +250,15 @@ func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation
 	if o.output != "" {
 		return g.printJSON(w, map[string]any{
 			"items": append([]triage.Installation{}, items...), "complete": len(gaps) == 0, "warnings": gaps, "owners": owners,
+			"otherVersions": others,
 		})
 	}
 
 	g.isSummarized = true
 	defer printLine(cmd.ErrOrStderr(), "%s", g.basis.DescribePackageLists())
+	if len(others) > 0 {
+		defer printLine(cmd.ErrOrStderr(), "%s", describeOtherVersions(others))
+	}
 	if len(items) == 0 {
 		printLine(cmd.ErrOrStderr(), "%s %s", absence,
 			suggestNextStep(g.sources[0].namespace, "Scanners do not list software that was built from source or bundled."))
@@ -223,6 +275,21 @@ func (o *options) printInstalled(cmd *cobra.Command, items []triage.Installation
 		printLine(w, "A package whose version is unknown matches every version.")
 	}
 	return nil
+}
+
+// describeOtherVersions names the packages, or counts them if there are many.
+func describeOtherVersions(others []triage.OtherVersion) string {
+	const maxNamed = 10
+
+	if len(others) > maxNamed {
+		return fmt.Sprintf("Installed in another version: %s. To list them, add -o json.", findings.FormatCount(len(others), "package"))
+	}
+
+	names := make([]string, len(others))
+	for i, other := range others {
+		names[i] = fmt.Sprintf("%s (%s)", other.Package, triage.FormatNames(other.Installed))
+	}
+	return "Installed in another version: " + strings.Join(names, ", ") + "."
 }
 
 // countInstallations returns the number of containers for each known owner, and in total.

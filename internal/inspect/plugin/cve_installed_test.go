@@ -6,6 +6,7 @@ package plugin
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -57,9 +58,10 @@ func (s *storedResources) runInstalled(t *testing.T, text string) string {
 }
 
 type installedOutput struct {
-	Items    []triage.Installation
-	Complete bool
-	Coverage struct{ Unscanned []triage.ContainerCoverage }
+	Items         []triage.Installation
+	OtherVersions []triage.OtherVersion
+	Complete      bool
+	Coverage      struct{ Unscanned []triage.ContainerCoverage }
 }
 
 func (s *storedResources) searchInstalled(t *testing.T, text string) (result installedOutput) {
@@ -82,6 +84,27 @@ func TestInstalledFindsAPackageWithoutAVulnerability(t *testing.T) {
 	g.Expect(s.runSearch(t, "xz@5.6.0")).To(ContainSubstring("--installed"))
 	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("can lag"), ContainSubstring("--installed NAME")))
 	g.Expect(s.runInstalled(t, "Backdoor")).To(ContainSubstring("Only names of packages match"))
+}
+
+func TestInstalledNamesThePackagesThatHaveAnotherVersion(t *testing.T) {
+	g, s := NewWithT(t), &storedResources{}
+	s.addScannedStatefulSet(t, "db", "1", "1")
+	s.addSBOM("StatefulSet", "db", "1", "5.6.0")
+	s.addSBOM("StatefulSet", "db", "replaced", "5.4.1")
+
+	g.Expect(s.runInstalled(t, "xz@5.6.1")).To(ContainSubstring("Installed in another version: liblzma5 (5.6.0)."))
+	for _, text := range []string{"xz@5.6.1,5.6.0", "xz", "curl@8.0.0"} {
+		g.Expect(s.runInstalled(t, text)).NotTo(ContainSubstring("another version"), text)
+	}
+
+	var components []any
+	for n := range 11 {
+		components = append(components, builder.Component("npm", fmt.Sprint("@acme/tool", n), "2.0.0", nil))
+	}
+	s.items = append(s.items, *builder.SBOMReport("team-a", "StatefulSet", "other", "nginx", "sha256:1", components, nil))
+	g.Expect(s.runInstalled(t, "xz@5.6.0,@acme@1.0.0")).To(And(ContainSubstring("another version: 11 packages"), HaveSuffix(exitFound.Error())))
+	g.Expect(s.searchInstalled(t, "@acme@1.0.0").OtherVersions).To(And(
+		HaveLen(11), ContainElement(triage.OtherVersion{Package: "@acme/tool0", Installed: []string{"2.0.0"}})))
 }
 
 func TestASearchNamesTheIDsThatNoMatchHas(t *testing.T) {
@@ -163,10 +186,11 @@ func TestInstalledReadsAListFromAFile(t *testing.T) {
 	g.Expect(search("\ufeff# Affected\r\nws:8.17.0\r\nxz:5.6.0\r\n", "--installed")).To(HaveSuffix(exitFound.Error()))
 	g.Expect(search("ws:8.17.0 # only this", "--installed", "xz")).To(HaveSuffix(exitFound.Error()))
 	g.Expect(search("ws:8.17.0\nxz:5.6.1", "--installed")).To(And(HavePrefix("The list has 2 packages, and none"), Not(ContainSubstring("error"))))
-	g.Expect(search("ws:8.17.0\nxz < 5.6.2", "--installed")).To(HavePrefix("error: line 2: "))
+	g.Expect(search("ws:8.17.0\nxz < 5.6.2", "--installed")).To(MatchRegexp(`^error: -f .*list: line 2: `))
 	other := filepath.Join(t.TempDir(), "other")
 	g.Expect(os.WriteFile(other, []byte("ws:8.17.0"), 0o600)).To(Succeed())
 	g.Expect(search("xz:5.6.0", "--installed", "-f", other)).To(HaveSuffix(exitFound.Error()), "the second list has replaced the first")
+	g.Expect(search("Version,ID,Package\n5.6.0,ADV-1,xz", "--installed", "-f", other)).To(HaveSuffix(exitFound.Error()), "a header is for one file")
 	g.Expect(search("", "--installed")).To(ContainSubstring("the file is empty"))
 	g.Expect(search("xz")).To(ContainSubstring("add --installed"))
 
@@ -262,7 +286,7 @@ func TestInstalledNeedsTrivyOperatorButNotCandor(t *testing.T) {
 		cluster.client = withoutGroup{s, group}
 		parts, grounds, err := newInstalledQuestion(query, nil).askAll(t.Context(), []*source{cluster})
 		g.Expect(err).NotTo(HaveOccurred())
-		return parts[0], grounds.listSearchGaps()
+		return parts[0].Matches, grounds.listSearchGaps()
 	}
 
 	items, gaps := searchWithout(load.Findings.Group)
@@ -285,7 +309,7 @@ func TestInstalledCombinesClusters(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	parts, grounds, err := newInstalledQuestion(query, nil).askAll(t.Context(), sources)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(parts).To(HaveExactElements(ConsistOf(HaveField("Cluster", "eu")), BeEmpty()))
+	g.Expect(parts).To(HaveExactElements(HaveField("Matches", ConsistOf(HaveField("Cluster", "eu"))), HaveField("Matches", BeEmpty())))
 	g.Expect(grounds.warnings).To(ConsistOf(HavePrefix("us: You do not have permission")))
 	g.Expect(grounds.basis.DescribeUnlisted()).To(ConsistOf(ContainSubstring("us/team-a/StatefulSet/db")))
 }

@@ -52,6 +52,39 @@ type Installation struct {
 	IsMatchedByTag bool `json:"matchedByTag,omitempty"`
 }
 
+// OtherVersion is a package that an entry names, but that is installed in versions which no entry has.
+type OtherVersion struct {
+	Package   string   `json:"package"`
+	Installed []string `json:"installedVersions"`
+}
+
+// InstalledResult is the result of a PackageSearch.
+type InstalledResult struct {
+	// Matches is sorted.
+	Matches []Installation
+	// otherVersions holds the sorted versions of each package for ListOtherVersions.
+	otherVersions map[string][]string
+}
+
+// ListOtherVersions returns the packages that only their versions keep from matching, sorted by name. They show the user if a version was
+// misread or mistyped.
+func ListOtherVersions(results ...InstalledResult) []OtherVersion {
+	versions := map[string][]string{}
+	for _, r := range results {
+		for name, installed := range r.otherVersions {
+			for _, version := range installed {
+				versions[name] = AddName(versions[name], version)
+			}
+		}
+	}
+
+	list := []OtherVersion{}
+	for _, name := range slices.Sorted(maps.Keys(versions)) {
+		list = append(list, OtherVersion{name, versions[name]})
+	}
+	return list
+}
+
 // PackageList holds all packages that a scanner has found in an image.
 type PackageList struct {
 	digest   string
@@ -85,7 +118,8 @@ type PackageSearch struct {
 	query PackageQuery
 	// readings remembers the result of findReadings, because most names are in many images. Its keys have no version and no file.
 	readings map[listedPackage][]*wantedPackage
-	// candidates holds the possible matches in each digest. They come from all of its lists, so that no list can hide another's package.
+	// candidates holds the packages of each digest that an entry names, in any version. They come from all of its lists, so that no list
+	// can hide another's package.
 	candidates map[string]sets.Set[listedPackage]
 	// complete holds the digests that have a complete list.
 	complete sets.Set[string]
@@ -98,15 +132,15 @@ func NewPackageSearch(q PackageQuery) *PackageSearch {
 	}
 }
 
-// matches reports whether a reading has a package's name and version, and passes a further test.
-func (s *PackageSearch) matches(p *listedPackage, accepts func(*wantedPackage) bool) bool {
+// isNamed reports whether a reading has a package's name, and passes a further test.
+func (s *PackageSearch) isNamed(p *listedPackage, accepts func(*wantedPackage) bool) bool {
 	key := listedPackage{name: p.name, source: p.source, ecosystem: p.ecosystem}
 	readings, isKnown := s.readings[key]
 	if !isKnown {
 		readings = s.query.findReadings(p)
 		s.readings[key] = readings
 	}
-	return slices.ContainsFunc(readings, func(w *wantedPackage) bool { return w.hasVersionOf(p) && accepts(w) })
+	return slices.ContainsFunc(readings, accepts)
 }
 
 // Add searches a list. A list without packages shows only that the scanner could not read the image.
@@ -123,12 +157,14 @@ func (s *PackageSearch) Add(list PackageList) {
 
 	var programs map[string][]string
 	for i := range list.packages {
-		if !s.matches(&list.packages[i], func(*wantedPackage) bool { return true }) {
+		if !s.isNamed(&list.packages[i], func(*wantedPackage) bool { return true }) {
 			continue
 		}
 
 		p := list.packages[i]
-		if p.file == "" && !p.ecosystem.IsOS() && list.findPrograms != nil {
+		if !s.isNamed(&p, func(w *wantedPackage) bool { return w.hasVersionOf(&p) }) {
+			p.file = "" // only a match is shown with its files
+		} else if p.file == "" && !p.ecosystem.IsOS() && list.findPrograms != nil {
 			if programs == nil {
 				programs = list.findPrograms()
 			}
@@ -139,17 +175,18 @@ func (s *PackageSearch) Add(list PackageList) {
 	}
 }
 
-// Run searches the containers of a Basis, whose Pods are in workloads. It returns the sorted matches, and the Basis of this search, in which
+// Run searches the containers of a Basis, whose Pods are in workloads. It also returns the Basis of this search, in which
 // only a container with a complete list is covered. remedy is the next step for the CauseNoPackageList.
-func (s *PackageSearch) Run(ctx context.Context, workloads *Search, scanned Basis, remedy string) ([]Installation, Basis, error) {
+func (s *PackageSearch) Run(ctx context.Context, workloads *Search, scanned Basis, remedy string) (InstalledResult, Basis, error) {
 	images, err := workloads.inventory.listImages(ctx)
 	if err != nil {
-		return nil, Basis{}, err
+		return InstalledResult{}, Basis{}, err
 	}
 
 	// The search does not depend on Findings, policies or the manager, so the Basis omits their state.
 	basis := Basis{Unknown: scanned.Unknown, Skipped: scanned.Skipped}
 	var found []Installation
+	otherVersions := map[string][]string{}
 	for _, c := range scanned.Containers {
 		running := images[c.Identity("")]
 		isListed, isTagListed := len(running) > 0, len(running) > 0
@@ -158,7 +195,7 @@ func (s *PackageSearch) Run(ctx context.Context, workloads *Search, scanned Basi
 			isTagListed = isTagListed && s.complete.Has(digest)
 			isListed = isListed && isTagListed && !isByTag
 
-			for _, match := range s.findIn(c, image.name, digest) {
+			for _, match := range s.findIn(c, image.name, digest, otherVersions) {
 				match.IsMatchedByTag = isByTag
 				found = append(found, match)
 			}
@@ -172,7 +209,7 @@ func (s *PackageSearch) Run(ctx context.Context, workloads *Search, scanned Basi
 			cmp.Compare(a.Image, b.Image), cmp.Compare(a.Digest, b.Digest),
 			cmp.Compare(a.Package, b.Package), cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.File, b.File))
 	})
-	return slices.Compact(found), basis, nil
+	return InstalledResult{slices.Compact(found), otherVersions}, basis, nil
 }
 
 // selectList returns the digest whose list describes an image best.
@@ -190,10 +227,17 @@ func (s *PackageSearch) selectList(image podImage, cause coverage.Cause) (digest
 	return image.scannedDigest, true
 }
 
-func (s *PackageSearch) findIn(c ContainerCoverage, image, digest string) []Installation {
+// findIn returns the matches in a container's image. It adds the packages that have another version to otherVersions.
+func (s *PackageSearch) findIn(c ContainerCoverage, image, digest string, otherVersions map[string][]string) []Installation {
 	var found []Installation
 	for p := range s.candidates[digest] {
-		if !s.matches(&p, func(w *wantedPackage) bool { return w.describes(&p, c.Identity(""), image) }) {
+		describes := func(w *wantedPackage) bool { return w.describes(&p, c.Identity(""), image) }
+		if !s.isNamed(&p, describes) {
+			continue
+		}
+		if !s.isNamed(&p, func(w *wantedPackage) bool { return w.hasVersionOf(&p) && describes(w) }) {
+			name := untrusted.Clean(p.name)
+			otherVersions[name] = AddName(otherVersions[name], untrusted.Clean(p.version))
 			continue
 		}
 

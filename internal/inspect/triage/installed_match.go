@@ -16,14 +16,16 @@ import (
 
 // wantedPackage is one reading of a PackageQuery's entry. Its texts are in lowercase, and only the name is required.
 type wantedPackage struct {
-	name, version string
-	ecosystem     findings.Ecosystem
+	name string
+	// versions holds the starts of the versions that match. Without any, every version does.
+	versions  []string
+	ecosystem findings.Ecosystem
 	// isPart is true if the name can be any part of a package's name.
 	isPart bool
 	// isTarball is true if the name is from a file of npm, which omits the scope or joins it to the name with a dash.
 	isTarball bool
-	// others holds the entry's other words, which must be in the package's name or in its container's.
-	others []string
+	// wordsBefore and wordsAfter hold the entry's other words, which must be in the package's name or in its container's.
+	wordsBefore, wordsAfter []string
 }
 
 // goLibrary is the name under which scanners list the release of Go that has built a program.
@@ -166,15 +168,23 @@ func containsWord(name, word string) bool {
 
 // hasVersionOf reports whether a package or its source package has w's version. A package without a version can have any.
 func (w *wantedPackage) hasVersionOf(p *listedPackage) bool {
-	return p.version == "" || startsWithVersion(p.version, w.version) || startsWithVersion(p.sourceVersion, w.version) ||
-		(!p.ecosystem.IsOS() && isInShortRange(p.version, w.version))
+	if p.version == "" || len(w.versions) == 0 {
+		return true
+	}
+	return slices.ContainsFunc(w.versions, func(start string) bool {
+		return startsWithVersion(p.version, start) || startsWithVersion(p.sourceVersion, start)
+	})
 }
 
 // describes reports whether the entry's other words match a package or the container that has it.
 func (w *wantedPackage) describes(p *listedPackage, id findings.Identity, image string) bool {
-	return !slices.ContainsFunc(w.others, func(typed string) bool {
+	return !w.hasOtherWord(func(typed string) bool {
 		return !containsFold(p.name+" "+p.source+" "+p.version, typed) && !isInContainer(typed, id, image)
 	})
+}
+
+func (w *wantedPackage) hasOtherWord(matches func(string) bool) bool {
+	return slices.ContainsFunc(w.wordsBefore, matches) || slices.ContainsFunc(w.wordsAfter, matches)
 }
 
 func isInContainer(typed string, id findings.Identity, image string) bool {

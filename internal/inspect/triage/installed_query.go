@@ -4,19 +4,30 @@
 package triage
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
 
+const (
+	// maxEntryBytes limits an entry, without the further versions that follow it after commas. npm allows names of 214 characters.
+	maxEntryBytes = 512
+	// maxQuotedBytes limits the text that an error repeats.
+	maxQuotedBytes = 80
+	// everyVersion is the version in NAME:*. Every version starts with it.
+	everyVersion = ""
+)
+
 // PackageQuery names installed packages. It matches if one of its entries does.
 //
-// An entry is a name with any number of versions. A list is a text with several lines, as an advisory publishes it. A list has whole names
-// and can have comments. In a single line, a name without a version can be a part of a name, and further words select containers.
+// An entry is a name with any number of versions. A list is a text with several lines, as an advisory publishes it. A list has whole names,
+// and can have comments and tables. In a single line, a name without a version can be a part of a name, and further words select containers.
 type PackageQuery struct {
 	entries []*packageEntry
 	// byKey holds the readings of all entries under their keys, and keyLengths holds the distinct lengths of those keys.
@@ -27,18 +38,24 @@ type PackageQuery struct {
 // packageEntry has its words in lowercase. Several names must all match, and several versions are alternatives.
 type packageEntry struct {
 	names, versions []string
-	readings        []*wantedPackage
+	// containers holds the words after the versions, which cannot be the package.
+	containers []string
+	// ecosystem is known only from a table's column.
+	ecosystem findings.Ecosystem
+
+	readings []*wantedPackage
 }
 
 var (
 	invisible = regexp.MustCompile(`\p{Cf}`)
-	// decoration matches what a line of a list has besides its entries: a bullet or a number, a comment, or a table's header or rule.
-	decoration = regexp.MustCompile(`^,?\s*([-*+•]|\d+[.)])\s|(^,?|\s)#.*|^[-=|:\s]+$|` +
-		`^\W*(package|name|library)s?([-_]?name)?[^\w./-](\D*[^a-z])?versions?\b\D*$`)
+	// decoration matches what a line of a list has besides its entry: a bullet or a number, a comment, or a rule.
+	decoration = regexp.MustCompile(`^\s*([-*+•]|\d+[.)])\s|(^|\s)#.*|^[-=\s]+$`)
 	// entrySeparator matches what stands between entries, or between the versions of one entry.
 	entrySeparator = regexp.MustCompile(`[,;]|\|\||\s(and|or|&)\s`)
 	// looseOperator matches the sign before a version, if a space follows it.
 	looseOperator = regexp.MustCompile(`([=@])\s+`)
+	// withEveryVersion matches NAME:* and NAME@*.
+	withEveryVersion = regexp.MustCompile(`^(.+)[:@]\*$`)
 	// rangeInLine matches the ranges that span several words or have a dash from a word processor, and Maven's intervals.
 	rangeInLine = regexp.MustCompile(`\d\s+\p{Pd}\s*v?\d|\d[–—]\s*v?\d+\.\d|\[\s*v?\d[^\]]*,|\(\s*,|\(\s*v?\d[^()\[]*\]|` +
 		`\s(to|through|thru|until|before|after|below|above|since|prior|earlier|later|older|newer|lower|higher)(\s|$)`)
@@ -51,135 +68,245 @@ var (
 	listFile = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
 )
 
-// ParsePackageQuery returns an error for any text that it does not understand, because a name that nothing has would read as an all-clear.
+// ParsePackageQuery reads a single line or a list. It returns an error for any text that it does not understand, because a name that
+// nothing has would read as an all-clear.
 func ParsePackageQuery(text string) (PackageQuery, error) {
-	text = looseCVE.ReplaceAllString(invisible.ReplaceAllString(restoreAtSigns(text), ""), "CVE-$1-$2")
-	lines := strings.Split(strings.ToLower(text), "\n")
-	isList := len(lines) > 1
+	text = invisible.ReplaceAllString(restoreAtSigns(text), "")
 
-	q := PackageQuery{byKey: map[string][]*wantedPackage{}}
-	for n, line := range lines {
-		err := q.addLine(line, isList)
-		if err != nil && isList {
-			return PackageQuery{}, fmt.Errorf("line %d: %w; to skip the line, start it with #", n+1, err)
-		}
-		if err != nil {
-			return PackageQuery{}, err
-		}
+	var entries []*packageEntry
+	var err error
+	if strings.Contains(text, "\n") {
+		entries, err = readList(text)
+	} else {
+		entries, err = readLine(text, false)
 	}
-
-	if len(q.entries) == 0 {
+	if err != nil {
+		return PackageQuery{}, err
+	}
+	if len(entries) == 0 {
 		return PackageQuery{}, errors.New("the search names no package: specify one, such as xz or xz@5.6.0")
 	}
+
+	var q PackageQuery
+	q.Add(PackageQuery{entries: entries})
 	return q, nil
 }
 
-func (q *PackageQuery) addLine(line string, isList bool) error {
-	if isList {
-		line = decoration.ReplaceAllString(line, "")
-	}
-	entries, err := splitEntries(line)
-	if err != nil {
-		return err
+// Add adds the entries of another query.
+func (q *PackageQuery) Add(other PackageQuery) {
+	if q.byKey == nil {
+		q.byKey = map[string][]*wantedPackage{}
 	}
 
-	for i, e := range entries {
-		// In "chalk,5.6.1,npm", the last column would find npm itself in each image of Node.js.
-		if isList && i > 0 && len(entries[i-1].versions) > 0 && !e.hasVersion() && parseRegistry(e.names[0]) != findings.EcosystemUnknown {
-			return fmt.Errorf("%s can be a package or an ecosystem: keep only the name and its versions, as in xz@5.6.0", e.names[0])
-		}
-		// In a list, a later column can name the attack.
-		if name := strings.Join(e.names, "-"); nickname.MatchString(name) && (i == 0 || !isList) {
-			return fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
-				"another ecosystem before it", name)
-		}
-		if err := e.read(isList); err != nil {
-			return err
-		}
-		q.entries = append(q.entries, e)
+	q.entries = append(q.entries, other.entries...)
+	for _, e := range other.entries {
 		for _, w := range e.readings {
 			q.index(w)
 		}
 	}
-	return nil
 }
 
-func splitEntries(line string) ([]*packageEntry, error) {
-	if rangeInLine.MatchString(line) {
-		return nil, newRangeError(strings.TrimSpace(line))
-	}
-	line = looseOperator.ReplaceAllString(dashes.ReplaceAllString(line, "-"), "$1")
+// readList returns the entries in the lines and the tables of a list.
+func readList(text string) ([]*packageEntry, error) {
+	lines := strings.Split(text, "\n")
 
 	var entries []*packageEntry
-	for _, item := range entrySeparator.Split(line, -1) {
-		e, err := splitWords(strings.ReplaceAll(item, "|", " "))
-		switch {
-		case err != nil:
-			return nil, err
-		case len(e.names) > 0:
-			entries = append(entries, e)
-		case len(e.versions) == 0: // nothing stands between two separators
-		case len(entries) == 0:
-			return nil, fmt.Errorf("the version %s has no package: put the name before it, as in xz@5.6.0", e.versions[0])
-		default:
-			last := entries[len(entries)-1]
-			// In "npm,chalk,5.6.1", the first word can be a package or another column.
-			if len(entries) > 1 && !entries[len(entries)-2].hasVersion() && !last.hasVersion() {
-				return nil, fmt.Errorf("the version %s follows several names: keep only the name and its versions, as in xz@5.6.0", e.versions[0])
+	for n := 0; n < len(lines); {
+		if table := findTable(lines, n); table != nil {
+			rows, err := table.read()
+			if err != nil {
+				return nil, err
 			}
-			last.versions = append(last.versions, e.versions...)
+			entries, n = append(entries, rows...), table.end
+			continue
+		}
+
+		own, err := readLine(decoration.ReplaceAllString(lines[n], ""), true)
+		if err != nil {
+			return nil, newLineError(n, err)
+		}
+		entries, n = append(entries, own...), n+1
+	}
+	return entries, nil
+}
+
+// newLineError names the line with an index.
+func newLineError(index int, err error) error {
+	return fmt.Errorf(`line %d: %w; to skip the line, start it with "# "`, index+1, err)
+}
+
+// readLine returns the entries of a line that is not in a table.
+func readLine(line string, isList bool) ([]*packageEntry, error) {
+	items, err := splitItems(looseCVE.ReplaceAllString(line, "CVE-$1-$2"))
+	if err != nil {
+		return nil, err
+	}
+
+	var entries []*packageEntry
+	for _, item := range items {
+		if entries, err = addItem(entries, item); err != nil {
+			return nil, err
+		}
+	}
+
+	// Without a header, a further name can be another column, as in "chalk,5.6.1,npm".
+	isUnpinned := func(e *packageEntry) bool { return !pinnedPackage.MatchString(e.names[0]) }
+	if isList && len(entries) > 1 && slices.ContainsFunc(entries[1:], isUnpinned) {
+		return nil, newColumnsError(line)
+	}
+
+	for _, e := range entries {
+		if err := e.read(isList); err != nil {
+			return nil, err
 		}
 	}
 	return entries, nil
 }
 
+// splitItems returns the lowercase texts between the separators of a line or a cell.
+func splitItems(text string) ([]string, error) {
+	text = strings.ToLower(text)
+	if rangeInLine.MatchString(text) {
+		return nil, newRangeError(text)
+	}
+
+	items := entrySeparator.Split(looseOperator.ReplaceAllString(dashes.ReplaceAllString(text, "-"), "$1"), -1)
+	for _, item := range items {
+		if len(strings.TrimSpace(item)) > maxEntryBytes {
+			return nil, fmt.Errorf("%s is longer than %d bytes: separate packages and versions with commas", quoteStart(item), maxEntryBytes)
+		}
+	}
+	return items, nil
+}
+
+// addItem adds an entry, or further versions to the last one.
+func addItem(entries []*packageEntry, item string) ([]*packageEntry, error) {
+	if strings.Contains(item, "|") {
+		return nil, newColumnsError(item)
+	}
+	e, err := splitWords(item)
+	if err != nil {
+		return nil, err
+	}
+
+	switch last := len(entries) - 1; {
+	case len(e.names) > 0:
+		return append(entries, e), nil
+	case len(e.versions) == 0: // nothing stands between two separators
+		return entries, nil
+	case len(e.containers) > 0:
+		return nil, fmt.Errorf("%s has words after a version: remove them, or put the name first, as in xz@5.6.0", quoteStart(item))
+	case last < 0:
+		return nil, fmt.Errorf("the version %s has no package: put the name before it, as in xz@5.6.0", quoteStart(item))
+	case last > 0 && !entries[last-1].hasVersion() && !entries[last].hasVersion():
+		// In "npm,chalk,5.6.1", the first word can be a package or another column.
+		return nil, fmt.Errorf("the version %s follows several names: write NAME@VERSION, or add the table's header", quoteStart(item))
+	default:
+		entries[last].versions = append(entries[last].versions, e.versions...)
+		return entries, nil
+	}
+}
+
+// splitWords divides an item into the words before its versions, those versions, and the words after them.
 func splitWords(item string) (*packageEntry, error) {
 	e := &packageEntry{}
 	for field := range strings.FieldsSeq(item) {
 		typed := trimPunctuation(field)
+		isVersion := typed == "*" || versionWord.MatchString(strings.TrimLeft(typed, "@="))
+		if err := checkWord(field); err != nil {
+			return nil, err
+		}
+
 		switch {
-		case isWholeID(typed), embeddedID.MatchString(typed), malwareID.MatchString(typed):
-			return nil, fmt.Errorf("%s is not a package: specify the package that its advisory names, or remove --installed", findings.NormalizeID(typed))
-		case strings.HasPrefix(typed, "@") && strings.HasSuffix(typed, "/*"): // a whole scope of npm
-			e.names = append(e.names, strings.TrimSuffix(typed, "*"))
-		case rangeInWord.MatchString(packageURLParts.ReplaceAllString(field, "")):
-			return nil, newRangeError(field)
-		case versionWord.MatchString(strings.TrimLeft(typed, "@=")):
-			e.versions = append(e.versions, typed)
-		case typed != "":
-			e.names = append(e.names, typed)
+		case typed == "": // only punctuation
+		case isVersion && len(e.containers) > 0:
+			return nil, newSeparatorError(item)
+		case isVersion:
+			e.versions = append(e.versions, strings.TrimSuffix(typed, "*"))
+		case len(e.versions) > 0:
+			e.containers = append(e.containers, typed)
+		default:
+			e.addName(typed)
 		}
 	}
 	return e, nil
 }
 
+// checkWord rejects IDs and ranges.
+func checkWord(field string) error {
+	typed := trimPunctuation(field)
+	if isWholeID(typed) || embeddedID.MatchString(typed) || malwareID.MatchString(typed) {
+		return fmt.Errorf("%s is not a package: specify the package that its advisory names, or remove --installed",
+			quoteStart(findings.NormalizeID(typed)))
+	}
+
+	// A star can stand for every version, or for a whole scope of npm.
+	isScope := strings.HasPrefix(typed, "@") && strings.HasSuffix(typed, "/*")
+	if isScope || typed == "*" || withEveryVersion.MatchString(typed) {
+		field = strings.TrimSuffix(typed, "*")
+	}
+	if rangeInWord.MatchString(packageURLParts.ReplaceAllString(field, "")) {
+		return newRangeError(field)
+	}
+	return nil
+}
+
+// addName requires a word that checkWord accepts.
+func (e *packageEntry) addName(typed string) {
+	if parts := withEveryVersion.FindStringSubmatch(typed); parts != nil {
+		typed, e.versions = parts[1], append(e.versions, everyVersion)
+	}
+	if strings.HasPrefix(typed, "@") {
+		typed = strings.TrimSuffix(typed, "*")
+	}
+	e.names = append(e.names, typed)
+}
+
+// quoteStart quotes a text for an error, and shortens a long one.
+func quoteStart(text string) string {
+	return strconv.Quote(findings.Truncate(strings.TrimSpace(text), maxQuotedBytes))
+}
+
 func newRangeError(text string) error {
-	return fmt.Errorf("%q is a range or an invalid version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", text)
+	return fmt.Errorf("%s is a range or an invalid version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", quoteStart(text))
+}
+
+func newSeparatorError(text string) error {
+	return fmt.Errorf("%s is not one package: separate packages with a comma or a line break", quoteStart(text))
+}
+
+func newColumnsError(text string) error {
+	return fmt.Errorf("%s has several packages or columns: put each package on its own line, or add a header such as Package,Version",
+		quoteStart(text))
 }
 
 func (e *packageEntry) hasVersion() bool {
 	return len(e.versions) > 0 || slices.ContainsFunc(e.names, pinnedPackage.MatchString)
 }
 
-// read sets the readings. Each of several names can be the package, and the others then describe it or its container.
+// read sets the readings. Each of several names can be the package, and the other words then describe it or its container.
 func (e *packageEntry) read(isList bool) error {
-	pinned := slices.DeleteFunc(slices.Clone(e.names), func(name string) bool { return !pinnedPackage.MatchString(name) })
-	if len(e.names) > 1 && (isList || len(pinned) > 1) {
-		return e.newSeparatorError()
+	if name := strings.Join(e.names, "-"); nickname.MatchString(name) && e.ecosystem == findings.EcosystemUnknown {
+		return fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
+			"another ecosystem before it", quoteStart(name))
+	}
+
+	words := e.listWords()
+	pinned := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !pinnedPackage.MatchString(word) })
+	if len(words) > 1 && (isList || len(pinned) > 1) {
+		return newSeparatorError(strings.Join(words, " "))
 	}
 
 	var firstErr error
 	for i, name := range e.names {
-		if listFile.MatchString(name) {
-			return fmt.Errorf("%s is not a package: to read a list from a file, use -f", name)
+		if !isList && listFile.MatchString(name) {
+			return fmt.Errorf("%s is not a package: to read a list from a file, use -f", quoteStart(name))
 		}
 
-		readings, err := readPackage(name, e.versions, isList)
-		if firstErr == nil {
-			firstErr = err
-		}
+		readings, err := e.readName(name, isList)
+		firstErr = cmp.Or(firstErr, err)
 		for _, w := range readings {
-			w.others = slices.Delete(slices.Clone(e.names), i, i+1)
+			w.wordsBefore, w.wordsAfter = words[:i], words[i+1:]
 			e.readings = append(e.readings, &w)
 		}
 	}
@@ -190,9 +317,7 @@ func (e *packageEntry) read(isList bool) error {
 	return nil
 }
 
-func (e *packageEntry) newSeparatorError() error {
-	return fmt.Errorf("%q is not one package: separate packages with a comma or a line break", strings.Join(e.names, " "))
-}
+func (e *packageEntry) listWords() []string { return slices.Concat(e.names, e.containers) }
 
 // Len returns the number of entries.
 func (q PackageQuery) Len() int { return len(q.entries) }
@@ -206,8 +331,9 @@ func (q PackageQuery) RequiresAny(ecosystems ...findings.Ecosystem) bool {
 // not the names of containers. Call it after the search.
 func (q PackageQuery) CheckWords(found []Installation, searched Basis) error {
 	for _, e := range q.entries {
-		if len(e.names) > 1 && !slices.ContainsFunc(e.readings, func(w *wantedPackage) bool { return w.isConfirmedBy(found, searched) }) {
-			return e.newSeparatorError()
+		words := e.listWords()
+		if len(words) > 1 && !slices.ContainsFunc(e.readings, func(w *wantedPackage) bool { return w.isConfirmedBy(found, searched) }) {
+			return newSeparatorError(strings.Join(words, " "))
 		}
 	}
 	return nil
@@ -228,5 +354,5 @@ func (w *wantedPackage) isConfirmedBy(found []Installation, searched Basis) bool
 			return typed == c.Namespace || typed == c.Name || typed == c.Container.Container
 		})
 	}
-	return !slices.ContainsFunc(w.others, isUnknown) || slices.ContainsFunc(found, isMatch)
+	return !w.hasOtherWord(isUnknown) || slices.ContainsFunc(found, isMatch)
 }

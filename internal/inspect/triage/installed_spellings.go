@@ -26,9 +26,7 @@ var (
 	versionInName = regexp.MustCompile(`^[-_]((?:\d+:)?v?(?:\d+(?:\.\d+)+(?:-r?\d+)?|\d+-r?\d+|\d{4,}))`)
 	// joinedVersion matches the rest of a word that has lost the sign before its version, as chalk5.6.1 and urllib31.26.4 have.
 	joinedVersion = regexp.MustCompile(`^v?\d+(\.\d+)+$`)
-	// shortRange matches 1.82.7-8, which is a range in an advisory about a library, and a revision in a distribution.
-	shortRange = regexp.MustCompile(`^v?((?:\d+\.)+)(\d+)-(\d+)$`)
-	mavenType  = regexp.MustCompile(`^(jar|war|ear|aar|pom|bundle)$`)
+	mavenType     = regexp.MustCompile(`^(jar|war|ear|aar|pom|bundle)$`)
 	// epochInName matches the start of an RPM's name if its colon belongs to the version.
 	epochInName = regexp.MustCompile(`^[^:/]+-\d{1,2}:\d[^:]*-\d[^:]*$`)
 	mavenGroup  = regexp.MustCompile(`^\w+\.[\w.-]+$`)
@@ -50,26 +48,27 @@ var (
 // registries maps the names that lists have for an ecosystem to the type in its package URLs.
 var registries = map[string]string{"go": "golang", "crates": "cargo", "crates.io": "cargo", "pip": "pypi", "rubygems": "gem", "packagist": "composer"}
 
-// readPackage returns what a lowercase word can mean, once for its own version and for each further one.
-func readPackage(typed string, furtherVersions []string, isList bool) ([]wantedPackage, error) {
+// readName returns what one of the entry's names can mean.
+func (e *packageEntry) readName(typed string, isList bool) ([]wantedPackage, error) {
 	w, err := splitPackage(typed)
 	if err != nil {
 		return nil, err
 	}
+	w.ecosystem = cmp.Or(w.ecosystem, e.ecosystem)
 	if !isValidName(w) {
-		return nil, fmt.Errorf("%q is not a package: specify NAME or NAME@VERSION, as in xz@5.6.0", typed)
+		return nil, fmt.Errorf("%s is not a package: specify NAME or NAME@VERSION, as in xz@5.6.0", quoteStart(typed))
 	}
 
 	var readings []wantedPackage
 	switch {
-	case w.version != "":
-	case len(furtherVersions) == 0:
+	case len(w.versions) > 0: // the word has its own version
+	case len(e.versions) == 0:
 		if readings, err = readVersionsInName(w); err != nil {
 			return nil, err
 		}
 		w.isPart = !isList && w.ecosystem == findings.EcosystemUnknown
-	case fullVersionInName.MatchString(w.name), isoDate.MatchString(furtherVersions[0]): // a date is more often another column
-		return nil, fmt.Errorf("%q has no clear version: put @ before the first one, as in xz@5.6.0,5.6.1", typed+" "+furtherVersions[0])
+	case fullVersionInName.MatchString(w.name), isoDate.MatchString(e.versions[0]): // a date is more often another column
+		return nil, fmt.Errorf("%s has no clear version: put @ before the first one, as in xz@5.6.0,5.6.1", quoteStart(typed+" "+e.versions[0]))
 	}
 	if w.name == "log4j2" { // advisories use the project's name, which none of its packages has
 		w.name = "log4j"
@@ -83,17 +82,13 @@ func readPackage(typed string, furtherVersions []string, isList bool) ([]wantedP
 		}
 	}
 
-	versions := furtherVersions
-	if w.version != "" || len(versions) == 0 {
-		versions = append([]string{w.version}, versions...)
-	}
-	for _, version := range versions {
-		if w.version, err = readVersion(version, w.ecosystem); err != nil {
+	w.versions = append(w.versions, e.versions...)
+	for i, version := range w.versions {
+		if w.versions[i], err = readVersion(version, w.ecosystem); err != nil {
 			return nil, err
 		}
-		readings = append(readings, w)
 	}
-	return readings, nil
+	return append(readings, w), nil
 }
 
 func isValidName(w wantedPackage) bool {
@@ -108,26 +103,40 @@ func splitPackage(typed string) (wantedPackage, error) {
 	if strings.HasPrefix(typed, "pkg:") {
 		p := suppression.ParsePackage(typed)
 		if p.Type == "oci" || p.Type == "docker" {
-			return wantedPackage{}, fmt.Errorf("%s is not a package: to search for an image, remove --installed", typed)
+			return wantedPackage{}, newImageError(typed)
 		}
-		return wantedPackage{name: strings.ToLower(p.Name), version: strings.ToLower(p.Version), ecosystem: findings.EcosystemOf(typed)}, nil
+		return newWantedPackage(strings.ToLower(p.Name), strings.ToLower(p.Version), findings.EcosystemOf(typed)), nil
 	}
 
-	var w wantedPackage
-	w.ecosystem, w.name = cutEcosystem(qualifier.ReplaceAllString(typed, ""))
+	ecosystem, name := cutEcosystem(qualifier.ReplaceAllString(typed, ""))
 	if rpmArchitecture.MatchString(typed) {
-		w.ecosystem = parseRegistry("rpm")
+		ecosystem = parseRegistry("rpm")
 	}
-	if parts := pinnedPackage.FindStringSubmatch(w.name); parts != nil {
-		w.name, w.version = parts[1], parts[2]+parts[3]
-	} else if parts := versionAfterSlash.FindStringSubmatch(w.name); parts != nil {
-		w.name, w.version = parts[1], parts[2]
-	} else if parts := goRelease.FindStringSubmatch(w.name); parts != nil {
-		w.name, w.version = "go", parts[1]
+
+	var version string
+	if parts := pinnedPackage.FindStringSubmatch(name); parts != nil {
+		name, version = parts[1], parts[2]+parts[3]
+	} else if parts := versionAfterSlash.FindStringSubmatch(name); parts != nil {
+		name, version = parts[1], parts[2]
+	} else if parts := goRelease.FindStringSubmatch(name); parts != nil {
+		name, version = "go", parts[1]
 	} else {
-		w.name, w.version = splitCoordinates(w.name)
+		name, version = splitCoordinates(name)
 	}
-	return w, nil
+	return newWantedPackage(name, version, ecosystem), nil
+}
+
+// newWantedPackage accepts an empty version.
+func newWantedPackage(name, version string, ecosystem findings.Ecosystem) wantedPackage {
+	w := wantedPackage{name: name, ecosystem: ecosystem}
+	if version != "" {
+		w.versions = []string{version}
+	}
+	return w
+}
+
+func newImageError(name string) error {
+	return fmt.Errorf("%s is not a package: to search for an image, remove --installed", quoteStart(name))
 }
 
 // cutEcosystem removes the prefix in pypi:litellm, but not the name in npm:10.2.0.
@@ -177,7 +186,7 @@ func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 	for end := 1; end < len(file); end++ {
 		followsSign := strings.ContainsAny(file[end-1:end], "-_.")
 		if !followsSign && joinedVersion.MatchString(file[end:]) {
-			readings = append(readings, wantedPackage{name: file[:end], version: file[end:], ecosystem: w.ecosystem})
+			readings = append(readings, newWantedPackage(file[:end], file[end:], w.ecosystem))
 		}
 
 		parts := versionInName.FindStringSubmatch(file[end:])
@@ -188,7 +197,8 @@ func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 			return nil, newRevisionError(rest)
 		}
 
-		reading := wantedPackage{name: file[:end], version: parts[1], ecosystem: w.ecosystem, isTarball: strings.HasSuffix(file, ".tgz")}
+		reading := newWantedPackage(file[:end], parts[1], w.ecosystem)
+		reading.isTarball = strings.HasSuffix(file, ".tgz")
 		readings = append(readings, reading)
 		if project, isApache := strings.CutPrefix(reading.name, "apache-"); isApache { // the foundation's downloads have that prefix
 			reading.name = project
@@ -202,8 +212,8 @@ func readVersionsInName(w wantedPackage) ([]wantedPackage, error) {
 func readVersion(typed string, ecosystem findings.Ecosystem) (string, error) {
 	version := strings.TrimSuffix(strings.TrimLeft(typed, "@="), "+incompatible")
 	switch {
-	case typed == "":
-		return "", nil
+	case typed == everyVersion:
+		return everyVersion, nil
 	case !validVersion.MatchString(version):
 		return "", newRangeError(version)
 	case isRange(version) && !ecosystem.IsOS():
@@ -217,16 +227,6 @@ func readVersion(typed string, ecosystem findings.Ecosystem) (string, error) {
 
 func newRevisionError(version string) error {
 	return fmt.Errorf("%w. If it has a distribution's revision, put deb: or rpm: before the name", newRangeError(version))
-}
-
-// isInShortRange reports whether 1.82.8 is in 1.82.7-8.
-func isInShortRange(version, wanted string) bool {
-	parts := shortRange.FindStringSubmatch(wanted)
-	if parts == nil {
-		return false
-	}
-	numbers := splitNumbers(trimVersionPrefix(version))
-	return slices.Compare(splitNumbers(parts[1]+parts[2]), numbers) <= 0 && slices.Compare(numbers, splitNumbers(parts[1]+parts[3])) <= 0
 }
 
 // isRange distinguishes 1.2.3-1.2.4 from a version with a revision, which is lower or shorter than the version.

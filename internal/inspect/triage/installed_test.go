@@ -5,6 +5,7 @@ package triage
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -63,7 +64,7 @@ func findInstalled(t *testing.T, text string, lists ...PackageList) []Installati
 		s.Add(list)
 	}
 	container := coverage.Container{Namespace: "shop", Kind: "Deployment", Name: "redis", Container: "app"}
-	return s.findIn(ContainerCoverage{Container: container}, "redis:7.2", "sha256:1")
+	return s.findIn(ContainerCoverage{Container: container}, "redis:7.2", "sha256:1", map[string][]string{})
 }
 
 func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
@@ -98,8 +99,13 @@ func TestAPackageQueryMatchesNamesSourcesAndVersions(t *testing.T) {
 		"log4j2": {log4j}, "Apache Log4j2 2.14.1": {log4j}, "apache-log4j-2.14.1-bin.tar.gz": {log4j}, "ws 8.16.0 & 8.17.0": {"ws"},
 		"pip/typing_extensions": {"typing_extensions"}, "pip/ws": nil,
 
-		// A library has no revisions, so the last number ends a range.
-		"log4j-core==2.14.0-1": {log4j}, "log4j-core 2.14.0-3": {log4j}, "log4j-core@2.14.2-3": nil, "log4j-core@2.13.0-3": nil,
+		// The last number belongs to the version.
+		"log4j-core==2.14.0-1": nil, "log4j-core 2.14.0-3": nil, "ws:8.0.0-129\n": nil,
+
+		"ws:*": {"ws"}, "ws@*": {"ws"}, "npm:ws:*\n": {"ws"}, "pypi:ws:*": nil, `"ws": "*",` + "\n": {"ws"}, "ws 8.1, *": {"ws"},
+
+		// A version belongs to the name before it.
+		"xz 5.6.0 shop": {lzma}, "shop 8.17.0 ws": nil, "ws@8.1, xz@5.6.0\n": {lzma},
 
 		// A package without a version can have any.
 		"example.com/gateway@1.4.0": {"example.com/gateway"}, "gateway 1.4": {"example.com/gateway"}, "example.com/yaml@1.0.0": {"./forks/yaml"},
@@ -124,7 +130,7 @@ func TestAListFindsExactlyItsNamesAndScopes(t *testing.T) {
 	for line, want := range map[string]string{
 		"@ctrl": "@ctrl/tinycolor", "@ctrl/": "@ctrl/tinycolor", "@ctrl/*": "@ctrl/tinycolor", "@ctrl 4.1.1": "@ctrl/tinycolor", "@ctrl/tinycolor-4.1.1": "@ctrl/tinycolor",
 		"version-4.1.1.tgz": "version",
-		"package-versions":  "package-versions", "package_name,version\ntinycolor": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
+		"package-versions":  "package-versions", "package_name,version\ntinycolor,": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
 	} {
 		t.Run(line, func(t *testing.T) {
 			NewWithT(t).Expect(findInstalled(t, line+"\n", list)).To(ConsistOf(HaveField("Package", want)))
@@ -154,16 +160,17 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 			"xz before 5.6.2", "xz 5.6.0 and later", "xz 5.6.0/5.6.1", "xz 5.6.0..5.6.1", "log4j [2.0,2.15)", "log4j (,2.15]", "log4j:2.0-2.14.1",
 			"xz-5.6.0-5.6.1",
 		},
-		"NAME@VERSION":  {"c(@1", "ws@latest", "ws:latest", "ws@", "ws@a@1", "https://example.com/list", "-", "ws…", "#", "a:b:c", `{"name":"ws"}`},
-		"with a comma":  {"xz@5.6.0 xz@5.6.1", "ws==1 xz==2", "Affected packages\nws@8.17.0"},
-		"put @ before":  {"xz-5.6.0 and 5.6.1", "log4j-core-2.14.1.jar, 2.15.0", "ws,2025-09-08\n"},
-		"an ecosystem":  {"ws,8.17.0,npm\n"},
-		"one package":   {"package-json, all versions\nws"},
-		"not a package": {"xz[5.6.0]"},
-		"several names": {"npm,ws,8.17.0"},
-		"its advisory":  {"Log4Shell", "Shai-Hulud", "Shai Hulud", "xz,heartbleed"},
-		"use -f":        {"packages.txt"},
-		"line 3: ":      {"# list\nws@8.17.0\nxz<5.6.2"},
+		"NAME@VERSION":          {"c(@1", "ws@latest", "ws:latest", "ws@", "ws@a@1", "https://example.com/list", "-", "ws…", "#", "a:b:c", `{"name":"ws"}`},
+		"with a comma":          {"xz@5.6.0 xz@5.6.1", "ws==1 xz==2", "List of malware\nws@8.17.0"},
+		"put @ before":          {"xz-5.6.0 and 5.6.1", "log4j-core-2.14.1.jar, 2.15.0", "ws,2025-09-08\n"},
+		"add a header":          {"ws,8.17.0,npm\n", "chalk,5.6.1,shai-hulud\n", "ws@8.1, xz\n", "package-json, all versions\nws", "| ws | 8.17.0 |\n"},
+		"one package":           {"ws 8.1 xz 5.6.0", "- ws 8.17.0 (yanked)\n"},
+		"words after a version": {"ws 8.1 and 8.17.0 (yanked)", "ws 8.1, 8.17.0 ADV-1001\n", "5.6.0 xz"},
+		"not a package":         {"xz[5.6.0]"},
+		"several names":         {"npm,ws,8.17.0"},
+		"its advisory":          {"Log4Shell", "Shai-Hulud", "Shai Hulud", "xz,heartbleed"},
+		"use -f":                {"packages.txt"},
+		"line 3: ":              {"# list\nws@8.17.0\nxz<5.6.2"},
 	} {
 		for _, text := range texts {
 			NewWithT(t).Expect(ParsePackageQuery(text)).Error().To(MatchError(ContainSubstring(want)), text)
@@ -171,7 +178,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 	}
 	for _, text := range []string{
 		"libssl3@3.0.11-1~deb12u1", "pkg:deb/debian/xz@5.6.0?arch=amd64", "7zip", "libstdc++6", "bzip2@1.0.8-1.1", "rpm:libz1@1.2.11-3.21.1",
-		"python-3.11 3.11.2", "re2@2023-03-01", "npm:heartbleed", "chalk,5.6.1,shai-hulud\n", "libxml2-2.9.7-3.37.1.x86_64", "rpm:libz1-1.2.11-3.21.1",
+		"python-3.11 3.11.2", "re2@2023-03-01", "npm:heartbleed", "libxml2-2.9.7-3.37.1.x86_64", "rpm:libz1-1.2.11-3.21.1",
 	} {
 		NewWithT(t).Expect(ParsePackageQuery(text)).Error().NotTo(HaveOccurred(), text)
 	}
@@ -189,4 +196,19 @@ func TestSeveralWordsWithoutAMatchMustNameContainers(t *testing.T) {
 		NewWithT(t).Expect(err).NotTo(HaveOccurred(), text)
 		NewWithT(t).Expect(q.CheckWords(findInstalled(t, text, readSampleSBOM(t)), searched) == nil).To(Equal(isUnderstood), text)
 	}
+}
+
+func TestALongEntryIsRefusedWithItsStart(t *testing.T) {
+	for _, text := range []string{
+		strings.Repeat("name ", 1000), "example.org" + strings.Repeat("/a", 1000), "ws@8." + strings.Repeat("1", 1000),
+		"Package,Version\n" + strings.Repeat("a", 1000) + ",1.0.0", "Package,Version\nws,1." + strings.Repeat("1", 1000),
+	} {
+		g := NewWithT(t)
+		_, err := ParsePackageQuery(text)
+		g.Expect(err).To(MatchError(ContainSubstring("longer than 512 bytes")))
+		g.Expect(len(err.Error())).To(BeNumerically("<", 250))
+	}
+
+	manyVersions := "ws@1.0.0" + strings.Repeat(", 1.0.1", 1000) + ", 8.17.0"
+	NewWithT(t).Expect(findInstalled(t, manyVersions, readSampleSBOM(t))).To(HaveLen(1))
 }
