@@ -31,6 +31,7 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 	}
 	if s.spec.Evidence != nil {
 		scan.PreviousExploited = s.spec.Evidence.Exploited
+		scan.PreviousSuppressedExploited = s.spec.Evidence.SuppressedExploited
 	}
 	if v.closeAs != nil {
 		scan.Fixed = slices.Concat(v.fixed, s.findPassedRules(), s.findFixesWithoutPolicy(v))

@@ -34,6 +34,8 @@ type Scan struct {
 	HasVersions bool
 	// Exploited is the Finding's evidence.exploited, and PreviousExploited is its value before the scan.
 	Exploited, PreviousExploited []candorv1alpha1.ExploitedVulnerability
+	// PreviousSuppressedExploited is the value of evidence.suppressedExploited before the scan.
+	PreviousSuppressedExploited []candorv1alpha1.SuppressedExploit
 	// Close returns an open item that is not among the entries, with its outcome. If Close is nil, all IDs stay open.
 	Close func(Item) Item
 	// Fixed lists the IDs that were closed without a fix, and that the scan proves to be fixed. It requires Close.

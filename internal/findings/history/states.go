@@ -156,6 +156,18 @@ func Absences(d *candorv1alpha1.EntryDates) []Absence {
 // remember returns after, with before as an earlier state if the two differ. Closing an ID needs no state, because it overwrites nothing.
 func (u *update) remember(before, after Item) Item {
 	previous, next := withExploit(before, u.scan.PreviousExploited), withExploit(after, u.scan.Exploited)
+	for _, v := range u.scan.PreviousSuppressedExploited {
+		if v.ID != before.ID || before.Outcome != "" {
+			continue
+		}
+
+		// The evidence describes only the present, so the state must record the exploit even though the ID was suppressed.
+		previous.Exploited, previous.ExploitedDate = true, v.DateAdded
+		if staysSuppressed := after.Suppressed && after.Outcome == ""; staysSuppressed { // the exploit alone needs no state
+			next.Exploited, next.ExploitedDate = true, v.DateAdded
+		}
+	}
+
 	next.Outcome, next.ClosedTime, next.DueTime = "", metav1.Time{}, metav1.Time{}
 	next.Unconfirmed = false
 	states := strings.Fields(before.EarlierStates)

@@ -49,6 +49,10 @@ func applyScan(f *candorv1alpha1.Finding, day int, state string) {
 	if has("exploited") && len(s.Unsuppressed) > 0 {
 		s.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: id, DateAdded: added}}
 	}
+	s.PreviousSuppressedExploited, f.Spec.Evidence.SuppressedExploited = f.Spec.Evidence.SuppressedExploited, nil
+	if has("exploited") && has("suppressed") {
+		f.Spec.Evidence.SuppressedExploited = []candorv1alpha1.SuppressedExploit{{ExploitedVulnerability: candorv1alpha1.ExploitedVulnerability{ID: id, DateAdded: added}}}
+	}
 	f.Spec.History, f.Spec.Evidence.Exploited = history.Update(f.Spec.History, s, march(day).Time).History, s.Exploited
 }
 
@@ -59,7 +63,8 @@ func TestLaterScansDoNotChangeAnExport(t *testing.T) {
 	}{
 		"a suppressed exploit":       {map[int]string{5: "exploited", 33: "exploited suppressed", 35: "exploited absent"}, "|HIGH|yes|Overdue|"},
 		"a second suppression":       {map[int]string{5: "", 8: "suppressed", 20: "", 33: "suppressed", 35: ""}, "|Open|2026-03-05 12:00:00|2026-04-06 12:00:00|"},
-		"an exploit that was hidden": {map[int]string{5: "exploited suppressed", 33: "exploited absent"}, "|HIGH||Suppressed|"},
+		"an exploit that was hidden": {map[int]string{5: "exploited suppressed", 33: "exploited absent"}, "|HIGH|yes|Suppressed|"},
+		"an exploit that returns":    {map[int]string{5: "exploited suppressed", 33: "exploited", 35: "exploited absent"}, "|HIGH|yes|Suppressed|"},
 		"a rollback":                 {map[int]string{5: "exploited", 29: "exploited absent", 33: "exploited", 40: "absent"}, "|HIGH|yes|Fixed|"},
 		"a new rating":               {map[int]string{5: "", 33: "critical", 34: "critical absent"}, "|HIGH||Overdue|"},
 		"late exploit data":          {map[int]string{5: "", 33: "exploited"}, "|HIGH||Overdue|"},

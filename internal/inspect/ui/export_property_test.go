@@ -20,6 +20,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -39,6 +40,8 @@ type auditedWorkload struct {
 	rules       suppression.Resources
 	maxAge      time.Duration
 	hasNoPolicy bool
+	lacksFixes  bool
+	exploits    exploits.Data
 }
 
 func (w *auditedWorkload) Stored() (*candorv1alpha1.Finding, error)            { return w.finding.DeepCopy(), nil }
@@ -62,13 +65,17 @@ func (w *auditedWorkload) reconcile(day int) {
 	g := NewWithT(w.t)
 	report := findings.Report{Artifact: candorv1alpha1.Artifact{Repository: "shop/web", Tag: fmt.Sprint(w.build), Digest: fmt.Sprint("sha256:", w.build)}}
 	for _, n := range w.flaws {
-		report.Entries = append(report.Entries, findings.Entry{ID: flawID(n), Rank: findings.High, Package: fmt.Sprint("lib", n), Installed: "1", Fixed: "2"})
+		e := findings.Entry{ID: flawID(n), Rank: findings.High, Package: fmt.Sprint("lib", n), Installed: "1", Fixed: "2"}
+		if w.lacksFixes {
+			e.Fixed = ""
+		}
+		report.Entries = append(report.Entries, e)
 	}
 	report.Entries = findings.SortEntries(report.Entries)
 	in := decide.Input{
 		ID:   findings.Identity{Provider: "trivy", Namespace: "shop", Kind: "Deployment", Name: "web", Container: "app"},
 		Type: findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability}, View: reader.View{Report: &report, Latest: &report},
-		Rules: suppression.NewRules(w.rules, w.maxAge), Grace: time.Hour, Now: march(day).Time, Lookup: w,
+		Rules: suppression.NewRules(w.rules, w.maxAge), Grace: time.Hour, Now: march(day).Time, Lookup: w, Exploits: w.exploits,
 	}
 	if !w.hasNoPolicy {
 		in.Filter, in.IsGoverned = policy.Filter{MinRank: findings.High}, true
@@ -148,10 +155,22 @@ func (w *auditedWorkload) act(random *rand.Rand, day int) {
 	}
 }
 
+// exploitEveryOtherFlaw returns a catalog with the odd flaws.
+func exploitEveryOtherFlaw(t *testing.T) exploits.Data {
+	text := "cveID,dateAdded\n"
+	for n := 1; n < 60; n += 2 {
+		text += flawID(n) + ",2021-12-10\n"
+	}
+	catalog, err := exploits.ReadKEV(strings.NewReader(text))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return exploits.Data{KEV: catalog}
+}
+
 func TestNothingThatHappensLaterChangesAnExportUnnoticed(t *testing.T) {
-	g, explained := NewWithT(t), 0
+	g, catalog := NewWithT(t), exploitEveryOtherFlaw(t)
+	var explained, acceptedExploits int
 	for seed := range uint64(30) {
-		random, w := rand.New(rand.NewPCG(seed, 0)), &auditedWorkload{t: t, flaws: []int{1, 2, 3, 4, 5}}
+		random, w := rand.New(rand.NewPCG(seed, 0)), &auditedWorkload{t: t, flaws: []int{1, 2, 3, 4, 5}, exploits: catalog}
 		w.reconcile(1)
 		for day := 2; day <= 20; day++ {
 			w.act(random, day)
@@ -169,6 +188,9 @@ func TestNothingThatHappensLaterChangesAnExportUnnoticed(t *testing.T) {
 			if strings.Contains(row["Exception reason"], "Ticket") {
 				explained++
 			}
+			if row["Exploited"] == "yes" && row["State"] == "Suppressed" {
+				acceptedExploits++
+			}
 			// A Finding does not store the reason of a cluster-scoped rule.
 			if strings.Contains(missing, "The reason of ClusterSuppression/shared") && strings.Contains(row["Exception"], "shared") {
 				row["Exception reason"] = later[id]["Exception reason"]
@@ -177,4 +199,5 @@ func TestNothingThatHappensLaterChangesAnExportUnnoticed(t *testing.T) {
 		g.Expect(later).To(BeComparableTo(first), "seed %d", seed)
 	}
 	g.Expect(explained).To(BeNumerically(">", 30))
+	g.Expect(acceptedExploits).To(BeNumerically(">", 10))
 }
