@@ -44,6 +44,10 @@ type AppliedException struct {
 	// expirationTime is the time when this version of the rule was going to expire.
 	// +optional
 	ExpirationTime metav1.Time `json:"expirationTime,omitzero"`
+
+	// untilFixAvailable is true if this version of the rule was going to end for each entry when a fix is available.
+	// +optional
+	UntilFixAvailable bool `json:"untilFixAvailable,omitempty"`
 }
 
 // ReasonRecord is a reason that a ClusterSuppression or a VEXSource has or had.

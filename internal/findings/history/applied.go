@@ -68,6 +68,9 @@ func (a Applied) Digest() string {
 	hash := sha256.New()
 	for _, v := range a.versions() {
 		_, _ = fmt.Fprintf(hash, "%s %s %s %d %s\n", v.Rule, stablequote.Quote(v.Reason), v.ReasonDigest, v.Expiration.Unix(), joinKeys(a[v]))
+		if v.UntilFixAvailable { // The other rules keep the digests that are stored.
+			_, _ = fmt.Fprintln(hash, "untilFixAvailable")
+		}
 	}
 	return hex.EncodeToString(hash.Sum(nil)[:8])
 }
@@ -81,7 +84,9 @@ func joinKeys(keys sets.Set[string]) string {
 }
 
 func versionOf(e candorv1alpha1.AppliedException) suppression.Version {
-	return suppression.Version{Rule: e.Rule, Reason: e.Reason, ReasonDigest: e.ReasonDigest, Expiration: e.ExpirationTime.UTC()}
+	return suppression.Version{
+		Rule: e.Rule, Reason: e.Reason, ReasonDigest: e.ReasonDigest, Expiration: e.ExpirationTime.UTC(), UntilFixAvailable: e.UntilFixAvailable,
+	}
 }
 
 // StillApplied returns the exceptions in h that have not ended.
@@ -126,6 +131,7 @@ func RecordExceptions(h *candorv1alpha1.History, applied Applied, at time.Time, 
 			list = append(list, candorv1alpha1.AppliedException{
 				TimeSpan: candorv1alpha1.TimeSpan{StartTime: metav1.NewTime(findings.Earliest(at, startOf(v.Rule)))},
 				Rule:     v.Rule, IDs: joinKeys(added), Reason: v.Reason, ReasonDigest: v.ReasonDigest, ExpirationTime: metav1.NewTime(v.Expiration),
+				UntilFixAvailable: v.UntilFixAvailable,
 			})
 		}
 	}

@@ -20,6 +20,7 @@ import (
 //
 //	4 texts  the offset in Reason, and the length
 //	3 times  the Unix seconds, or 0 if the time is unset
+//	1 flag   1 if it is set, and otherwise 0
 
 func fieldsOfException(e *candorv1alpha1.AppliedException) ([4]*string, [3]*metav1.Time) {
 	return [...]*string{&e.Rule, &e.IDs, &e.Reason, &e.ReasonDigest}, [...]*metav1.Time{&e.StartTime, &e.EndTime, &e.ExpirationTime}
@@ -51,6 +52,12 @@ func PackExceptions(list []candorv1alpha1.AppliedException) []candorv1alpha1.App
 			}
 			numbers = binary.AppendVarint(numbers, seconds)
 		}
+
+		var flag int64
+		if list[i].UntilFixAvailable {
+			flag = 1
+		}
+		numbers = binary.AppendVarint(numbers, flag)
 	}
 
 	// The Findings of one image usually have the same texts, but their own times.
@@ -84,6 +91,7 @@ func Exceptions(h *candorv1alpha1.History) iter.Seq[candorv1alpha1.AppliedExcept
 					t.Time = time.Unix(seconds, 0).UTC()
 				}
 			}
+			e.UntilFixAvailable = next() == 1
 			if !yield(e) {
 				return
 			}

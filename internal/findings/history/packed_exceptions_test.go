@@ -19,14 +19,14 @@ import (
 
 func TestPackedExceptionsKeepEachFieldAndEachReasonOnce(t *testing.T) {
 	g, reason := NewWithT(t), strings.Repeat("Not reachable. ", 20)
-	g.Expect(reflect.TypeFor[candorv1alpha1.AppliedException]().NumField()).To(Equal(6), "add a new field to fieldsOfException")
+	g.Expect(reflect.TypeFor[candorv1alpha1.AppliedException]().NumField()).To(Equal(7), "pack the new field")
 
 	month := func(n int) metav1.Time { return metav1.Date(2026, time.Month(n), 1, 0, 0, 7, 0, time.UTC) }
 	list := []candorv1alpha1.AppliedException{{TimeSpan: candorv1alpha1.TimeSpan{StartTime: month(1)}}}
 	for n := range 12 {
 		list = append(list, candorv1alpha1.AppliedException{
 			TimeSpan: candorv1alpha1.TimeSpan{StartTime: month(n), EndTime: month(n + 1)}, ExpirationTime: month(n + 2),
-			Rule: fmt.Sprint("rule-", n%3), IDs: "CVE-1 CVE-2", Reason: reason, ReasonDigest: "digest",
+			Rule: fmt.Sprint("rule-", n%3), IDs: "CVE-1 CVE-2", Reason: reason, ReasonDigest: "digest", UntilFixAvailable: n%2 == 0,
 		})
 	}
 	list = append(list, list[0])

@@ -29,13 +29,14 @@ const maxReasonRecordBytes, reasonRecordOverhead = 128 << 10, 40
 type Version struct {
 	Rule, Reason, ReasonDigest string
 	// Expiration is in UTC, so that Versions can be compared.
-	Expiration time.Time
+	Expiration        time.Time
+	UntilFixAvailable bool
 }
 
 // VersionOf returns the current Version of a rule. statement is set for a VEXSource. A team can read its Findings but may be unable to
 // read cluster-scoped rules, so these get a digest in place of their reason.
 func VersionOf(r *Rule, statement *candorv1alpha1.VEXStatement) Version {
-	v := Version{Rule: r.Reference(), Expiration: r.Expiration.UTC().Truncate(time.Second)}
+	v := Version{Rule: r.Reference(), Expiration: r.Expiration.UTC().Truncate(time.Second), UntilFixAvailable: r.Spec.UntilFixAvailable}
 	switch {
 	case r.Kind == KindSuppression:
 		v.Reason = r.Spec.Reason
