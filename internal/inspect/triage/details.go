@@ -24,7 +24,7 @@ type Detail struct {
 	// Entries has an element for each affected package, even a suppressed or unselected one, which SelectedEntries omits. It is empty for
 	// a closed ID of an open Finding, and if the ID is missing from the source that readEntries uses.
 	Entries []findings.Entry
-	// Image is the image that the Finding's container runs now, or ran last.
+	// Image is the image that the Finding's container runs now, or ran last. If only an earlier image has an open ID, it is that one.
 	Image *ScannedImage
 	*decided
 }
@@ -51,6 +51,8 @@ type ScannedImage struct {
 
 	// isReported is false if the entries are from the Finding.
 	isReported bool
+	// succeedsFinding is true if the Finding still names an image that the reports no longer describe.
+	succeedsFinding bool
 	// revisions holds the reports about each image during a rollout. It is empty if there is only one report.
 	revisions []findings.Report
 	// ignored holds the packages of an ID that are suppressed or not selected, although other packages of that ID may be open.
@@ -71,18 +73,21 @@ func (p *Planner) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([
 		}
 		if view.Report != nil {
 			image := imageOfReport(view.Report)
-			image.isReported = true
+			image.isReported, image.succeedsFinding = true, namesUnreportedImage(f, view)
 			if len(view.Reports()) > 1 {
 				image.revisions = view.Reports()
 			}
 			return view.Report.Entries, image, nil
 		}
 	}
-	stored := findings.Report{
+	return listStoredEntries(f), imageOfFinding(f), nil
+}
+
+func imageOfFinding(f *candorv1alpha1.Finding) *ScannedImage {
+	return imageOfReport(&findings.Report{
 		Artifact:    cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact,
 		EndOfLifeOS: cmp.Or(f.Spec.UpgradePlan, &candorv1alpha1.UpgradePlan{}).EndOfLifeOS,
-	}
-	return listStoredEntries(f), imageOfReport(&stored), nil
+	})
 }
 
 // ListAllDetails returns the Details of each Finding that has any, sorted by container, and within a Finding by CompareRecords and ID.
@@ -129,6 +134,15 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 	isOpen := verify.IsOpen(outcomeOf(f))
 	byID.reset(entries)
 	image.ignored = p.findIgnored(f, image.Artifact, byID)
+
+	// A Finding keeps the IDs of its image until a successor works. The successor's report must not get them.
+	var earlier *ScannedImage
+	var earlierByID entryIndex
+	if image.succeedsFinding {
+		earlier, earlierByID = imageOfFinding(f), entryIndex{}
+		earlierByID.reset(listStoredEntries(f))
+	}
+
 	count := 0
 	for _, r := range records {
 		count += len(r.IDs)
@@ -142,6 +156,9 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 			// its last evidence, which describes the IDs that it had last.
 			if r.Outcome == "" || !isOpen {
 				d.Entries = byID[history.Key(id)]
+			}
+			if earlier != nil && r.Outcome == "" && len(d.Entries) == 0 {
+				d.Image, d.Entries = earlier, earlierByID[history.Key(id)]
 			}
 			details = append(details, d)
 		}

@@ -131,8 +131,21 @@ func SplitByFinding(details []*Detail) iter.Seq[[]*Detail] {
 	}
 }
 
-// splitByImage divides the details of a Finding among the images that its container runs.
+// splitByImage divides the details of a Finding among the images in which they were found.
 func splitByImage(details []*Detail) []imageUse {
+	first := details[0].Image
+	isInOther := func(d *Detail) bool { return d.Image != first }
+	if !slices.ContainsFunc(details, isInOther) {
+		return splitByRevision(details)
+	}
+
+	own := slices.DeleteFunc(slices.Clone(details), isInOther)
+	others := slices.DeleteFunc(slices.Clone(details), func(d *Detail) bool { return d.Image == first })
+	return append(splitByRevision(own), splitByImage(others)...)
+}
+
+// splitByRevision divides details that have the same Image among the images that its container runs during a rollout.
+func splitByRevision(details []*Detail) []imageUse {
 	image := details[0].Image
 	if len(image.revisions) == 0 {
 		return []imageUse{{image: image, details: details}}

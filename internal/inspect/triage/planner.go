@@ -190,9 +190,12 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 
 // outlivesReport reports whether f stays open for an image that the reports no longer describe, as in a stuck rollout.
 func outlivesReport(f *candorv1alpha1.Finding, view *reader.View) bool {
+	return namesUnreportedImage(f, view) && verify.IsOpen(outcomeOf(f)) && f.Spec.ObservedReason != ""
+}
+
+func namesUnreportedImage(f *candorv1alpha1.Finding, view *reader.View) bool {
 	digest := f.Spec.Evidence.Artifact.Digest
-	isUnreported := digest != "" && view.HasDigests() && !view.HasScanned(digest)
-	return isUnreported && verify.IsOpen(outcomeOf(f)) && f.Spec.ObservedReason != ""
+	return digest != "" && view.HasDigests() && !view.HasScanned(digest)
 }
 
 // lacksFiles is false if any library has a file, because the scanner is then set up to report them.
