@@ -89,7 +89,7 @@ func TestWithoutCentralASearchSaysWhatTheFindingsCover(t *testing.T) {
 	for _, forbidden := range [][]string{s.forbidden, nil} {
 		s.forbidden = forbidden
 		answers := listAnswers(t, s)
-		g.Expect(answers["/search?q=zlib"]).To(ContainSubstring("cannot be ruled out"))
+		g.Expect(answers["/search?q=zlib@1.2"]).To(ContainSubstring("cannot be ruled out"))
 		for name, answer := range answers {
 			g.Expect(answer).NotTo(MatchRegexp(`(?i)trivy|vulnerabilityreport`), name)
 		}
@@ -105,7 +105,7 @@ func TestWithCentralTheFullReportsAreRead(t *testing.T) {
 
 	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("MEDIUM"), HaveSuffix(exitFound.Error())))
 	g.Expect(central.Requests()).To(Equal(1))
-	g.Expect(s.runSearch(t, "curl")).To(And(HavePrefix("curl was not found"), Not(MatchRegexp("Warning|exit code"))))
+	g.Expect(s.runSearch(t, "curl@8.0")).To(And(HavePrefix("curl@8.0 was not found"), Not(MatchRegexp("Warning|exit code"))))
 	output, messages := s.run(t, "fix", "statefulset/app-0", "-n=team-a")
 	g.Expect(output).To(MatchRegexp(`zlib +1\.2 .* 1\.3`))
 	g.Expect(messages).To(BeEmpty())

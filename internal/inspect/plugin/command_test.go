@@ -121,7 +121,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("cve", "CVE-2", "-A")).To(MatchRegexp(`Already fixed:\n.*\nteam-a +Deployment/web +app +10d ago +3d ago\n`))
 	g.Expect(run("search", "xz", "-A", "--exit-code")).To(HaveSuffix("exit code 2"))
 	g.Expect(run("cve", "zlib", "-n=typo", "--exit-code")).To(HaveSuffix("exit code 3"))
-	g.Expect(run("cve", "zlib", "-A", "--exit-code")).To(And(ContainSubstring("only packages that have"), Not(ContainSubstring("exit code"))))
+	g.Expect(run("cve", "zlib@1.2", "-A", "--exit-code")).To(And(ContainSubstring("only packages that have"), Not(ContainSubstring("exit code"))))
 	g.Expect(run("coverage", "-n=typo")).To(HavePrefix("error: namespace typo does not exist"))
 	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("There are no open"))
 	g.Expect(run("top", "-A", "-l=!team")).To(ContainSubstring("Deployment/web"))

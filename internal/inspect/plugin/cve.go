@@ -46,13 +46,16 @@ that a workload runs, the command also searches the workload's Finding.
 - Each word of an argument must be part of an ID, a package, a version, an
   image, a workload, a container or a namespace. A part of an ID needs at least
   four characters.
-- Several arguments, or terms with commas between them, are alternatives. So are
-  a whole ID and the words next to it: "CVE-2024-3094 xz" finds either. In a
-  sentence or a title, only the IDs count, and a notice says so.
+- Several arguments, or terms with commas between them, are alternatives. The
+  words next to a whole ID are ignored, as are those of a sentence or a title
+  with an ID, and a notice says so.
+- An ID also finds its advisory's other IDs, such as a GHSA ID, if a Finding in
+  any namespace that you can list has recorded the rename.
 - You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
   deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
-- The search does not find titles such as Log4Shell, or a CVE that is reported
-  only under its GHSA ID. For Kubernetes itself, it covers only Findings.
+- The search does not find titles such as Log4Shell, or a CVE that the scanner
+  has only ever reported under another ID. For Kubernetes itself, it covers only
+  Findings.
 
 To find a package that has no known vulnerability, add --installed. The command
 then searches Trivy Operator's SbomReports or the components in RHACS for the
@@ -86,6 +89,8 @@ The command warns, and sets "complete" to false in JSON, if affected workloads
 may be missing from the result. The causes are:
 
 - There is nothing to search, or the ID may be reported under another name.
+- Nothing matches, and a word is neither an ID nor a name in the reports. For a
+  package without vulnerabilities, give its version or use --installed.
 - The scanner is RHACS, and ROX_ENDPOINT and ROX_API_TOKEN are not set.
 - A container is not scanned, except in a platform namespace that the coverage
   command skips.
@@ -141,7 +146,7 @@ func (o *options) searchVulnerabilities(cmd *cobra.Command, filenames, args, con
 
 	text := strings.Join(args, ",")
 	parsed := triage.ParseQuery(text)
-	query := parsed.WithIDsAsAlternatives() // scripts pass lists such as 'CVE-2024-3094 xz'
+	query := parsed.WithIDsAlone()
 	if query.IsEmpty() {
 		return 0, nil, errors.New("the search is empty: specify an ID such as CVE-2024-3094, a package, an image or a workload")
 	}
@@ -150,7 +155,7 @@ func (o *options) searchVulnerabilities(cmd *cobra.Command, filenames, args, con
 		return 0, nil, err
 	}
 	var result searchResult
-	g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
+	g, err := answer(cmd, sources, newSearchQuestion(query, readOtherAliases(cmd.Context(), sources, query), func(parts []searchResult, g *grounds) error {
 		result = mergeSearches(parts)
 		if id := triage.FindMistypedCVE(text, result.listIDs()); id != "" {
 			return fmt.Errorf("%s is not a CVE ID; check that it has a year and at least four more digits, as in CVE-2024-3094", id)
@@ -160,6 +165,11 @@ func (o *options) searchVulnerabilities(cmd *cobra.Command, filenames, args, con
 		}
 		if result.searched == 0 && len(g.listSearchGaps()) == 0 {
 			g.add([]string{"There is no report or Finding to search."})
+		}
+		if len(result.items)+len(result.fixed) == 0 && result.searched > 0 {
+			for _, name := range result.unknownNames {
+				g.add([]string{triage.DescribeUnknownName(name)})
+			}
 		}
 		if notice := parsed.DescribeIgnoredWords(); notice != "" {
 			printLine(cmd.ErrOrStderr(), "%s", notice)
@@ -177,6 +187,9 @@ type searchResult struct {
 	historyGaps []string
 	advisories  map[string]triage.Advisory
 	searched    int
+	aliases     triage.Aliases
+	// unknownNames holds the words of the search that nothing has. It is complete only if there are no items.
+	unknownNames []string
 
 	// updates holds the updates that remove any of the items, and updateGaps lists the reasons why some may be missing.
 	updates    []clusterUpdate
@@ -197,12 +210,16 @@ func (r *searchResult) listIDs() []string {
 }
 
 // newSearchQuestion searches all reports and Findings that the user can read.
-func newSearchQuestion(q triage.Query, printResults func([]searchResult, *grounds) error) question[searchResult] {
+func newSearchQuestion(q triage.Query, other otherAliases, printResults func([]searchResult, *grounds) error) question[searchResult] {
 	return question[searchResult]{
 		topics: []load.Topic{load.TopicReports}, needsEnded: true, needsWorkloads: true, print: printResults,
-		keep: func(s *load.Snapshot) entryFilter { return keepAlso(q.WithRenamedIDs(s.Findings).Keep()) },
+		keep: func(s *load.Snapshot) entryFilter { return keepAlso(q.WithAliases(other.with(s.Findings)).Keep()) },
 		ask: func(ctx context.Context, c *cluster) (searchResult, error) {
-			return search(ctx, c, q.WithRenamedIDs(c.Findings))
+			c.warnings = append(c.warnings, other.gaps[c.name]...)
+			aliases := other.with(c.Findings)
+			r, err := search(ctx, c, q.WithAliases(aliases))
+			r.aliases = aliases
+			return r, err
 		},
 	}
 }
@@ -215,13 +232,17 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	if err := s.Prepare(ctx, c.Findings, c.Time); err != nil {
 		return searchResult{}, err
 	}
-	found := s.Run(q, func(namespace, workload string) bool { return owners.Of(namespace, workload).MayBe(owners.Selected) })
+	includes := func(namespace, workload string) bool { return owners.Of(namespace, workload).MayBe(owners.Selected) }
+	found := s.Run(q, includes)
 	c.warnings = append(c.warnings, found.Warnings...)
 	owners.AddTo(found.Occurrences)
 	fixed, historyGaps := q.AddHistory(found.Occurrences, c.Findings)
 	r := searchResult{
 		items: found.Occurrences, fixed: fixed, historyGaps: triage.InCluster(c.name, historyGaps),
 		advisories: map[string]triage.Advisory{}, searched: found.Searched,
+	}
+	if len(r.items) == 0 {
+		r.unknownNames = s.SelectUnknown(q.ListNames(), includes)
 	}
 	r.addUpdates(ctx, c)
 	for i, o := range r.items {
@@ -257,8 +278,14 @@ func mergeSearches(parts []searchResult) searchResult {
 	r := searchResult{
 		items: []triage.Occurrence{}, fixed: []triage.FixedOccurrence{}, historyGaps: []string{},
 		advisories: map[string]triage.Advisory{}, updates: []clusterUpdate{}, updateGaps: []string{},
+		aliases: triage.Aliases{},
 	}
-	for _, part := range parts {
+	for i, part := range parts {
+		if i == 0 {
+			r.unknownNames = part.unknownNames
+		}
+		r.unknownNames = slices.DeleteFunc(slices.Clone(r.unknownNames), func(name string) bool { return !slices.Contains(part.unknownNames, name) })
+		maps.Copy(r.aliases, part.aliases)
 		r.updates = append(r.updates, part.updates...)
 		r.updateGaps = append(r.updateGaps, part.updateGaps...)
 		r.hasImageUpdates = r.hasImageUpdates || part.hasImageUpdates
@@ -319,7 +346,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
 	for _, id := range q.IDs() {
-		if !slices.ContainsFunc(r.items, triage.NewIDQuery(id).MatchesOccurrence) {
+		if !slices.ContainsFunc(r.items, triage.NewIDQuery(id, r.aliases.Of(id)...).MatchesOccurrence) {
 			printLine(cmd.ErrOrStderr(), "No match has the ID %s.", id)
 		}
 	}

@@ -109,14 +109,10 @@ func TestInstalledNamesThePackagesThatHaveAnotherVersion(t *testing.T) {
 
 func TestASearchNamesTheIDsThatNoMatchHas(t *testing.T) {
 	g, s := NewWithT(t), &storedResources{}
-	db := builder.StatefulSet("team-a", "db")
-	s.put(t, workloadKind("StatefulSet"), db)
-	s.addRunningPod(t, "db-0", db, "StatefulSet", "1", "1")
-	entry := map[string]any{"vulnerabilityID": xz, "severity": "HIGH", "resource": "liblzma5", "installedVersion": "5.6.0"}
-	s.items = append(s.items, *builder.VulnerabilityReport("team-a", "StatefulSet", "db", "nginx", []any{entry}, builder.Tag("1"), builder.UpdatedAt(noon)))
+	s.addVulnerableStatefulSet(t, xz)
 
-	g.Expect(s.runSearch(t, "CVE-2020-0001 lzma")).To(And(ContainSubstring("liblzma5"), ContainSubstring("No match has the ID CVE-2020-0001.")))
-	g.Expect(s.runSearch(t, xz+" lzma")).NotTo(ContainSubstring("No match has"))
+	g.Expect(s.runSearch(t, "CVE-2020-0001,lzma")).To(And(ContainSubstring("liblzma5"), ContainSubstring("No match has the ID CVE-2020-0001.")))
+	g.Expect(s.runSearch(t, xz+",lzma")).NotTo(ContainSubstring("No match has"))
 }
 
 func TestBothSearchesRejectARangeOfVersions(t *testing.T) {

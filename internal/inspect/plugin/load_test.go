@@ -183,7 +183,7 @@ func TestASearchCombinesClustersAndDescribesEachVulnerability(t *testing.T) {
 	eu := &storedResources{items: []unstructured.Unstructured{*builder.VulnerabilityReport("team-a", "StatefulSet", "db", "app", []any{entry})}}
 	sources := []*source{eu.source(""), (&storedResources{}).source("typo")}
 	sources[0].context, sources[1].context = "eu", "us"
-	parts, grounds, err := newSearchQuestion(triage.ParseQuery("xz"), nil).askAll(t.Context(), sources)
+	parts, grounds, err := newSearchQuestion(triage.ParseQuery("xz"), otherAliases{}, nil).askAll(t.Context(), sources)
 	g.Expect(err).NotTo(HaveOccurred())
 	result := mergeSearches(parts)
 	g.Expect(result.items).To(ConsistOf(HaveField("Cluster", "eu")))

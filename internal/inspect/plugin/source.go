@@ -72,7 +72,14 @@ func (s *source) Read(ctx context.Context, progress func(int)) (*load.Snapshot, 
 // ReadReports implements ui.Source.
 func (s *source) ReadReports(ctx context.Context, snapshot *load.Snapshot, search *triage.Search) []string {
 	l := &lister{client: s.client, scope: load.Grant{IsEverywhere: !snapshot.IsLimited, Namespaces: snapshot.Namespaces}}
-	return s.readAllReports(ctx, l, search)
+	gaps := s.readAllReports(ctx, l, search)
+	if s.selectsAllFindings() {
+		return gaps
+	}
+
+	aliases, aliasGaps := s.readAliases(ctx)
+	search.OtherAliases = aliases
+	return append(gaps, aliasGaps...)
 }
 
 // readAllReports adds the workloads and the reports of all scanners to a Search, and describes those that are missing.

@@ -128,14 +128,15 @@ func listTasks(
 	return list.All(), byTask
 }
 
-// Rank returns the severity of the Action's images, as the lists of Findings and updates show it. A mitigation has that of its vulnerability.
+// Rank returns the highest severity among the Action's vulnerabilities. If an image has an ImageUpdate, its step has the severity of
+// the whole image, as in the list of updates.
 func (a *Action) Rank() findings.Rank {
 	rank := findings.Unknown
 	for _, d := range a.Details {
 		rank = max(rank, d.Rank)
 	}
 	for _, t := range a.Tasks {
-		if t.Kind != nextstep.Mitigate {
+		if t.Update != nil && t.Kind != nextstep.Mitigate {
 			rank = max(rank, highestRank(t.Findings))
 		}
 	}

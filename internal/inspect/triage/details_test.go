@@ -89,7 +89,7 @@ func TestAVulnerabilityHasTheEarliestDeadlineAndTheLatestFix(t *testing.T) {
 	g.Expect(list[0].IsOverdue(noon)).To(BeFalse())
 }
 
-func TestARebuildHasTheSeverityOfItsImageAndAMitigationThatOfItsID(t *testing.T) {
+func TestARebuildAndAMitigationHaveTheSeverityOfTheirOwnIDs(t *testing.T) {
 	details := detailsOf(t, "",
 		newFinding("web", "CRITICAL", scanned(-1, high("A"), unfixed("B")), withExploits("B"), withEvidence(nginxImage+", top: [{id: A, package: tar}]")),
 		newFinding("nameless", "HIGH", scanned(-1, high("C"))),
@@ -99,5 +99,5 @@ func TestARebuildHasTheSeverityOfItsImageAndAMitigationThatOfItsID(t *testing.T)
 		_, otherPackages := a.Upgrades()
 		rows = append(rows, fmt.Sprintf("%s: %s +%d", a.Name(), a.Rank(), otherPackages))
 	}
-	NewWithT(t).Expect(rows).To(HaveExactElements("mitigate B: HIGH +0", "rebuild for A: CRITICAL +0"))
+	NewWithT(t).Expect(rows).To(HaveExactElements("mitigate B: HIGH +0", "rebuild for A: HIGH +0"))
 }

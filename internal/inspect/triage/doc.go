@@ -16,7 +16,7 @@
 //	fix              Planner.Plan                          planner.go, failures.go, failure_reports.go
 //	images           ListImages                            images.go, image_plan.go, details.go
 //	updates          ListUpdates, ListCompletedUpdates     update_rows.go, updates_completed.go
-//	cve              ParseQuery, Search.Run, Remedies      query.go, search*.go, remedies.go
+//	cve              ParseQuery, Search.Run, Remedies      query.go, aliases.go, search*.go, remedies.go
 //	  --installed    ParsePackageQuery, PackageSearch      installed*.go, sbom.go
 //	coverage         Search.Basis                          basis.go, stall.go
 //	suppressions     RuleSet.ListExceptions                exceptions.go
@@ -52,6 +52,7 @@
 //
 //	ID          the name of an entry, such as a CVE ID. It has one entry for each affected package. history.Key makes spellings comparable.
 //	            Where all else is equal, lists of vulnerabilities sort IDs in descending order, which puts the CVEs of recent years first.
+//	alias       another ID of the same advisory, which a Finding has recorded when the scanner renamed it
 //	provider    the source of a Finding, such as Trivy's vulnerability reports. Findings of coverage.Provider are about missing scans.
 //	scanner     in names such as isScanner, a provider of vulnerabilities. Other providers report failed checks, secrets or signals.
 //	exploited   listed in the KEV catalog of known exploited vulnerabilities

@@ -107,6 +107,10 @@ type Exception struct {
 	// Exploited lists the hidden IDs that have known exploits. If several rules hide an ID in a Finding, only the one that the Finding's
 	// evidence names gets it.
 	Exploited []string `json:"exploited,omitempty"`
+	// IsUsed is true if the manager counts a Finding for the rule, even one that was not passed to ListExceptions.
+	IsUsed bool `json:"-"`
+	// Workload is the KIND/NAME to which the rule is limited, or empty.
+	Workload string `json:"-"`
 	// EndsWithFix is true if the rule stops hiding a vulnerability once a fix is available.
 	EndsWithFix bool `json:"-"`
 	// EndsWithChange is true if the rule ends with the next change of its Finding.
@@ -129,7 +133,10 @@ var suppressedMessage = regexp.MustCompile(`^Suppressed by ClusterSuppression/([
 func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreadable []Exception, coversWholeFinding bool) {
 	for _, reference := range history.HidingOf(f).References {
 		if kind, name := suppression.ParseReference(reference); kind != suppression.KindSuppression && rules.Find(reference) == nil {
-			unreadable = append(unreadable, Exception{Kind: kind, Name: name, Covers: []string{}, ExpirationTime: findRecordedExpiration(f, reference)})
+			recorded := findRecordedRule(f, reference)
+			unreadable = append(unreadable, Exception{
+				Kind: kind, Name: name, Covers: []string{}, ExpirationTime: recorded.ExpirationTime.UTC(), EndsWithFix: recorded.UntilFixAvailable,
+			})
 		}
 	}
 	condition := cmp.Or(meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionSuppressed), &metav1.Condition{})
@@ -142,14 +149,14 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 	return append(unreadable, e), true
 }
 
-// findRecordedExpiration returns the zero time unless f's history has an expiration for a rule that still applies.
-func findRecordedExpiration(f *candorv1alpha1.Finding, reference string) time.Time {
+// findRecordedRule returns the zero value unless f's history has a rule that still applies.
+func findRecordedRule(f *candorv1alpha1.Finding, reference string) candorv1alpha1.AppliedException {
 	for e := range history.Exceptions(cmp.Or(f.Spec.History, &candorv1alpha1.History{})) {
 		if e.Rule == reference && e.EndTime.IsZero() {
-			return e.ExpirationTime.UTC()
+			return e
 		}
 	}
-	return time.Time{}
+	return candorv1alpha1.AppliedException{}
 }
 
 // listExpiredRules returns each expired rule that f's history names.
@@ -227,6 +234,7 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 
 	for r := range listed.All() {
 		row := rowOfRule(r)
+		row.IsUsed = s.reported[keyOfRule(r)].findings > 0
 		row.Status, row.Message = judgeRule(r, s.reported[keyOfRule(r)], row.Findings > 0 || hasFinding[r], now)
 	}
 	return exceptions
@@ -278,7 +286,8 @@ func describeRule(r *suppression.Rule) Exception {
 	add("images ", r.Spec.ImageRepositories...)
 	add("fingerprint ", fmt.Sprintf("%.12s", r.Spec.Fingerprint))
 	if w := r.Spec.Workload; w != nil {
-		add("", w.Kind+"/"+w.Name)
+		e.Workload = w.Kind + "/" + w.Name
+		add("", e.Workload)
 	}
 	if r.NamespaceSelector != nil {
 		add("namespaces ", r.NamespaceSelector.String())

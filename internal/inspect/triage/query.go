@@ -21,9 +21,9 @@ type Query struct{ terms []term }
 
 // term matches an entry that has one of the ids, if there are any, and that all of the words match.
 type term struct {
-	// ids holds normalized IDs.
-	ids   []string
-	words []word
+	// ids holds normalized IDs, and aliases the other IDs of the same advisories.
+	ids, aliases []string
+	words        []word
 	// isSentence is true if the term is from prose around IDs, and not from a list.
 	isSentence bool
 }
@@ -104,51 +104,28 @@ func isProseAboutID(text string) bool {
 	return names > 0 && (isProse || capitals > maxCapitalized)
 }
 
-// DescribeIgnoredWords returns a notice if the text was prose, and otherwise an empty string.
+// DescribeIgnoredWords returns a notice if WithIDsAlone or ParseQuery drops a part of the text, and otherwise an empty string.
 func (q Query) DescribeIgnoredWords() string {
-	if !slices.ContainsFunc(q.terms, func(t term) bool { return t.isSentence }) {
+	switch {
+	case slices.ContainsFunc(q.terms, func(t term) bool { return t.isSentence }):
+		return "The text reads like a sentence, so only its IDs were searched. To add other terms, list them in lowercase with commas between them."
+	case q.HasWordsNextToIDs():
+		return "The words next to an ID were not searched. To add them as other terms, put commas between them."
+	default:
 		return ""
 	}
-	return "The text reads like a sentence, so only its IDs were searched. To add other terms, list them in lowercase with commas between them."
 }
 
-// WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it. The cve command
-// and the search page use it, so "CVE-2024-3094 xz" finds either there, but requires both in the filter of a list. The words of a
-// sentence would match by chance, so only its IDs are searched.
-func (q Query) WithIDsAsAlternatives() Query {
-	var terms []term
-	for _, t := range q.terms {
-		if len(t.ids) == 0 {
-			terms = append(terms, t)
-			continue
-		}
-		terms = append(terms, term{ids: t.ids})
-		if t.isSentence {
-			continue
-		}
-		for _, w := range t.words {
-			terms = append(terms, ParseQuery(w.spellings[0]).terms...)
+// WithIDsAlone returns q without the words next to its whole IDs. The cve command and the search page use it, so "CVE-2024-3094 xz" finds
+// exactly the containers that have the ID. In the filter of a list, the words narrow the result instead.
+func (q Query) WithIDsAlone() Query {
+	terms := slices.Clone(q.terms)
+	for i, t := range terms {
+		if len(t.ids) > 0 {
+			terms[i].words = nil
 		}
 	}
 	return Query{terms}
-}
-
-// Narrow returns those results of WithIDsAsAlternatives that match every word. If that leaves nothing, or nothing of a searched
-// ID, the words describe the IDs instead of selecting among their matches, and Narrow returns all results.
-func (q Query) Narrow(found []Occurrence) []Occurrence {
-	if !q.HasWordsNextToIDs() {
-		return found
-	}
-
-	narrowed := slices.DeleteFunc(slices.Clone(found), func(o Occurrence) bool { return !q.MatchesOccurrence(o) })
-	isLost := func(id string) bool {
-		hasID := func(o Occurrence) bool { return (&term{ids: []string{id}}).hasID(o.ID) }
-		return slices.ContainsFunc(found, hasID) && !slices.ContainsFunc(narrowed, hasID)
-	}
-	if len(narrowed) == 0 || slices.ContainsFunc(q.IDs(), isLost) {
-		return found
-	}
-	return narrowed
 }
 
 // HasWordsNextToIDs reports whether a term has both IDs and other words.
@@ -169,8 +146,14 @@ func (q Query) IDs() []string {
 	return ids
 }
 
-// NewIDQuery returns a Query for one whole ID.
-func NewIDQuery(id string) Query { return Query{[]term{{ids: []string{findings.NormalizeID(id)}}}} }
+// NewIDQuery returns a Query for one whole ID, and for the other IDs of its advisory.
+func NewIDQuery(id string, aliases ...string) Query {
+	t := term{ids: []string{findings.NormalizeID(id)}}
+	for _, alias := range aliases {
+		t.aliases = append(t.aliases, findings.NormalizeID(alias))
+	}
+	return Query{[]term{t}}
+}
 
 func parseTerm(text string) term {
 	var t term
@@ -228,15 +211,14 @@ func (q Query) hasOneID() bool {
 	return q.HasOnlyIDs() && !slices.ContainsFunc(q.terms, func(t term) bool { return slices.ContainsFunc(t.ids, isOther) })
 }
 
-// WithRenamedIDs returns a Query that also finds the IDs which have replaced the searched ones, such as the CVE for a GHSA.
-func (q Query) WithRenamedIDs(list []candorv1alpha1.Finding) Query {
+// WithAliases returns a Query that also finds the other IDs of the searched advisories.
+func (q Query) WithAliases(a Aliases) Query {
 	terms := slices.Clone(q.terms)
-	for i := range list {
-		for _, renamed := range list[i].Spec.Tracking.RenamedIDs {
-			for n, t := range terms {
-				if t.hasID(renamed.FormerID) && !t.hasID(renamed.ID) {
-					terms[n].ids = append(slices.Clip(t.ids), findings.NormalizeID(renamed.ID))
-				}
+	for i, t := range terms {
+		terms[i].aliases = nil
+		for _, id := range t.ids {
+			for _, alias := range a.Of(id) {
+				terms[i].aliases = append(terms[i].aliases, findings.NormalizeID(alias))
 			}
 		}
 	}
@@ -268,8 +250,8 @@ func (q Query) InText(texts ...string) Query {
 	left := q.without(func(w word) bool { return w.isInAny(lower) })
 	isNamed := func(id string) bool { return word{spellings: []string{strings.ToLower(id)}}.isInAny(lower) }
 	for i, t := range left.terms {
-		if slices.ContainsFunc(t.ids, isNamed) {
-			left.terms[i].ids = nil
+		if slices.ContainsFunc(t.ids, isNamed) || slices.ContainsFunc(t.aliases, isNamed) {
+			left.terms[i].ids, left.terms[i].aliases = nil, nil
 		}
 	}
 	return left
@@ -381,12 +363,20 @@ func (t *term) matches(e *findings.Entry) bool {
 	return true
 }
 
-// hasID also accepts the form POLICY/RULE, which IDs can have in a report that several tools share.
+// hasID reports whether an ID is one of the term's, or an alias of one.
 func (t *term) hasID(id string) bool {
-	if isNormalized := strings.HasPrefix(id, "CVE-") && !strings.Contains(id, "/"); isNormalized { // nearly all IDs of a large cluster
-		return slices.ContainsFunc(t.ids, func(searched string) bool { return strings.EqualFold(searched, id) })
+	if isAmong(id, t.ids) {
+		return true
 	}
-	has := func(id string) bool { return slices.Contains(t.ids, findings.NormalizeID(id)) }
+	return len(t.aliases) > 0 && isAmong(id, t.aliases)
+}
+
+// isAmong also accepts the form POLICY/RULE, which IDs can have in a report that several tools share.
+func isAmong(id string, normalized []string) bool {
+	if isNormalized := strings.HasPrefix(id, "CVE-") && !strings.Contains(id, "/"); isNormalized { // nearly all IDs of a large cluster
+		return slices.ContainsFunc(normalized, func(searched string) bool { return strings.EqualFold(searched, id) })
+	}
+	has := func(id string) bool { return slices.Contains(normalized, findings.NormalizeID(id)) }
 	if policy, rule, hasRule := strings.Cut(id, "/"); hasRule {
 		return has(id) || has(policy) || has(rule)
 	}

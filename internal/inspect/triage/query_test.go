@@ -4,7 +4,6 @@
 package triage
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -35,13 +34,31 @@ func TestADetailWithoutEntriesMatchesOnlyByItsID(t *testing.T) {
 	g.Expect(ParseQuery(xz).MatchesDetail(&Detail{ID: xz})).To(BeTrue())
 }
 
-func TestOnlyTheWordsNextToAnIDBecomeAlternatives(t *testing.T) {
-	for text, want := range map[string]bool{"CVE-2020-0001 xz": true, "tar xz": false} {
+func TestTheWordsNextToAnIDNeitherWidenNorNarrowASearch(t *testing.T) {
+	for text, want := range map[string]bool{"CVE-2020-0001 xz": false, xz + " tar": true, "tar xz": false} {
 		g := NewWithT(t)
-		g.Expect(ParseQuery(text).WithIDsAsAlternatives().Matches(new(high(xz)))).To(Equal(want), text)
+		g.Expect(ParseQuery(text).WithIDsAlone().Matches(new(high(xz)))).To(Equal(want), text)
 		g.Expect(ParseQuery(text).DescribeNoMatch()).To(ContainSubstring("Every word"))
 	}
 	NewWithT(t).Expect(ParseQuery("xz").DescribeNoMatch()).NotTo(ContainSubstring("Every word"))
+}
+
+func TestAnAdvisoryHasAllItsIDsButOnlyOneCVE(t *testing.T) {
+	aliases := Aliases{{ID: "CVE-1", FormerID: "GHSA-a"}: {}, {ID: "CVE-1", FormerID: "GO-b"}: {}, {ID: "CVE-2", FormerID: "GO-b"}: {}}
+	for id, want := range map[string][]string{
+		"cve-1": {"GHSA-a", "GO-b"}, "CVE-2": {"GO-b"}, "ghsa-A": {"CVE-1", "GO-b"}, "GO-b": {"CVE-1", "CVE-2", "GHSA-a"}, "CVE-3": nil,
+	} {
+		NewWithT(t).Expect(aliases.Of(id)).To(Equal(want), id)
+	}
+}
+
+func TestOnlyAWordThatCanMeanAnythingMustBeKnown(t *testing.T) {
+	for text, want := range map[string][]string{
+		"Log4Shell": {"log4shell"}, "log4j 2.14, shop": {"log4j", "shop"}, xz + ",backdoor": {"backdoor"}, "MAL-2025-46969": {"mal-2025-46969"},
+		xz + " backdoor": nil, "Backdoor(" + xz + ")": nil, "CVE-2024": nil, "ALAS2-2024-2612": nil, "xz@5.6.0": nil, "pkg:npm/ws": nil,
+	} {
+		NewWithT(t).Expect(ParseQuery(text).WithIDsAlone().ListNames()).To(Equal(want), text)
+	}
 }
 
 func TestOnlyItsWholePolicyOrRuleFindsAFailedCheck(t *testing.T) {
@@ -57,20 +74,10 @@ func TestAnIDIsFoundInAnyText(t *testing.T) {
 		"(XZ:" + xz + "0)": false, xz + "O": false, xz + "-1": false, "CVE-2020-0001 or CVE-2020-0002": false,
 	} {
 		g, entry := NewWithT(t), findings.Entry{ID: xz, Package: "compressor"}
-		g.Expect(ParseQuery(text).WithIDsAsAlternatives().Matches(&entry)).To(Equal(want), text)
+		g.Expect(ParseQuery(text).WithIDsAlone().Matches(&entry)).To(Equal(want), text)
 		if want {
 			g.Expect(FindMistypedCVE(text, []string{xz})).To(BeEmpty(), text)
 		}
-	}
-}
-
-func TestWordsNarrowASearchOnlyIfItKeepsEveryID(t *testing.T) {
-	const other = "CVE-2020-0001"
-	found := []Occurrence{{Namespace: "shop", ID: xz}, {Namespace: "blog", ID: xz}, {Namespace: "blog", ID: other}}
-	for text, want := range map[string]int{
-		xz + " shop": 1, xz + " backdoor": 3, xz + " " + other + " blog": 2, xz + " " + other + " shop": 3, xz + " CVE-2020-0002 shop": 1,
-	} {
-		NewWithT(t).Expect(ParseQuery(text).Narrow(found)).To(HaveLen(want), text)
 	}
 }
 
@@ -86,10 +93,10 @@ func TestARangeOfVersionsIsRejectedUnlessASearchedIDWasFound(t *testing.T) {
 
 func TestTheWordsOfASentenceAroundAnIDAreNoAlternatives(t *testing.T) {
 	for text, want := range map[string]bool{
-		"CVE-2020-0001 is a bug in the app": false, "CVE-2020-0001 app": true, "CVE-2020-0001 or app": true, xz + " is a bug in the shop": true,
+		"CVE-2020-0001 is a bug in the app": false, "CVE-2020-0001, app": true, "CVE-2020-0001 or app": false, xz + " is a bug in the shop": true,
 	} {
 		o := Occurrence{Workload: "Deployment/web", Container: "app", ID: xz}
-		NewWithT(t).Expect(ParseQuery(text).WithIDsAsAlternatives().MatchesOccurrence(o)).To(Equal(want), text)
+		NewWithT(t).Expect(ParseQuery(text).WithIDsAlone().MatchesOccurrence(o)).To(Equal(want), text)
 	}
 }
 
@@ -97,15 +104,15 @@ func TestOnlyAPlainListAddsTermsToAnID(t *testing.T) {
 	const id = "CVE-2020-0001"
 	o := Occurrence{Workload: "Deployment/kafka", ID: xz, Package: "openssl"}
 	for text, isList := range map[string]bool{
-		id + " openssl": true, id + ",OpenSSL": true, id + " curl openssl": true, id + ",Deployment/kafka,PyYAML": true, id + ",kafka openssl": true,
+		id + " openssl": false, id + ",OpenSSL": true, id + " curl openssl": false, id + ",Deployment/kafka,PyYAML": true, id + ",kafka openssl": true,
 		"A flaw, " + id + ", affects Spark, Kafka, and Solr.": false, id + " Apache Kafka Remote Code Execution": false, id + " - OpenSSL": false,
 		id + ": openssl": false, id + " (openssl)": false, id + " openssl rce": false, id + ",Apache,Kafka,Remote,Code,Execution": false,
 		id + " kafka remote code execution": false, "Backdoor(" + id + ") is in Spark, Kafka": false,
 	} {
 		g, q := NewWithT(t), ParseQuery(text)
-		g.Expect(q.WithIDsAsAlternatives().MatchesOccurrence(o)).To(Equal(isList), text)
-		g.Expect(q.WithIDsAsAlternatives().MatchesOccurrence(Occurrence{ID: id})).To(BeTrue(), text)
-		g.Expect(strings.Contains(q.DescribeIgnoredWords(), "only its IDs")).To(Equal(!isList), text)
+		g.Expect(q.WithIDsAlone().MatchesOccurrence(o)).To(Equal(isList), text)
+		g.Expect(q.WithIDsAlone().MatchesOccurrence(Occurrence{ID: id})).To(BeTrue(), text)
+		g.Expect(q.DescribeIgnoredWords() != "").To(Equal(!isList), text)
 		if !isList {
 			g.Expect(q.MatchesOccurrence(o)).To(BeFalse(), text)
 		}

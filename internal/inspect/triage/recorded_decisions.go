@@ -165,7 +165,7 @@ func listKeys(f *candorv1alpha1.Finding, id string) []string {
 
 func (p *Planner) restoreDecision(e *candorv1alpha1.AppliedException) Decision {
 	kind, name := suppression.ParseReference(e.Rule)
-	d := Decision{Source: kind + "/" + name, ExpirationTime: e.ExpirationTime.UTC(), Reason: e.Reason}
+	d := Decision{Source: kind + "/" + name, ExpirationTime: e.ExpirationTime.UTC(), Reason: e.Reason, EndsWithFix: e.UntilFixAvailable}
 	if e.ReasonDigest == "" {
 		return d
 	}

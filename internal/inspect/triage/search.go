@@ -70,6 +70,8 @@ type Search struct {
 	Scanners Scanners
 	// MaxOccurrences, if set, is the number of matches in the reports above which Run refuses a search.
 	MaxOccurrences int
+	// OtherAliases holds those of the Findings that the user can read, but has not selected. Run does not add them to its Query.
+	OtherAliases Aliases
 
 	inventory *inventory
 	// index is nil until Prepare has run.

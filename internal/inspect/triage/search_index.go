@@ -29,6 +29,8 @@ type searchIndex struct {
 	byIdentity map[findings.Identity]*candorv1alpha1.Finding
 	// findings holds the Findings that may have entries which the reports lack.
 	findings []*candorv1alpha1.Finding
+	// allFindings also holds the ended ones.
+	allFindings []candorv1alpha1.Finding
 	// withdrawn holds the stale Findings whose IDs have all left complete reports without a fix, as when an advisory is withdrawn. The reports
 	// are complete, so these Findings cause no warning that a match may be missing.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
@@ -96,6 +98,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	p.dropped = indexDroppedIDs(list, now)
 	p.previousImages = indexPreviousImages(list)
 	p.exploited = collectExploitedIDs(list)
+	p.allFindings = list
 	for i := range containers {
 		p.containers[containers[i].Identity("")] = &containers[i]
 	}

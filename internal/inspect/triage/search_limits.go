@@ -89,7 +89,7 @@ func (s *run) describeAliases() []string {
 	var warnings []string
 	hasCVE := false
 	for _, t := range s.query.terms {
-		if slices.ContainsFunc(t.ids, isCVE) {
+		if slices.ContainsFunc(t.ids, isCVE) || slices.ContainsFunc(t.aliases, isCVE) {
 			hasCVE = true
 			continue
 		}

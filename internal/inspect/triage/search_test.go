@@ -306,7 +306,10 @@ func TestAFormerIDLeadsToTheCurrentOne(t *testing.T) {
 	const former = "GHSA-rxwq-x6h5-x525"
 	f := newFinding("web", "HIGH")
 	f.Spec.Tracking.RenamedIDs = []candorv1alpha1.RenamedID{{ID: xz, FormerID: former}}
-	NewWithT(t).Expect(ParseQuery(former).WithRenamedIDs([]candorv1alpha1.Finding{f}).matchesID(xz)).To(BeTrue())
+	aliases := Aliases{}
+	aliases.AddFindings(f)
+	NewWithT(t).Expect(ParseQuery(former).WithAliases(aliases).matchesID(xz)).To(BeTrue())
+	NewWithT(t).Expect(ParseQuery(xz).WithAliases(aliases).matchesID(former)).To(BeTrue())
 }
 
 func TestAnInjectedContainerIsNotBlamedOnARollout(t *testing.T) {

@@ -36,7 +36,7 @@ func buildCoverage(_ context.Context, v *view) (any, error) {
 	if v.State != "all" {
 		containers = v.Basis.Unscanned()
 	}
-	return coveragePage{v.listCoverage(containers), v.listCoverage(v.listRecordedUnscanned()).at("recorded")}, nil
+	return coveragePage{v.listCoverage("coverage", containers), v.listCoverage("recorded", v.listRecordedUnscanned())}, nil
 }
 
 func (v *view) listRecordedUnscanned() []triage.ContainerCoverage {
@@ -62,11 +62,11 @@ func (v *view) listRecordedUnscanned() []triage.ContainerCoverage {
 	return containers
 }
 
-func (v *view) listCoverage(containers []triage.ContainerCoverage) paged[coverageRow] {
+func (v *view) listCoverage(list string, containers []triage.ContainerCoverage) paged[coverageRow] {
 	if v.Search != "" {
 		containers = slices.DeleteFunc(slices.Clone(containers), func(c triage.ContainerCoverage) bool { return !v.matchesContainer(c) })
 	}
-	return paginate(v, containers, pageSize, v.newCoverageRow)
+	return paginateList(v, list, containers, pageSize, v.newCoverageRow)
 }
 
 func (v *view) matchesContainer(c triage.ContainerCoverage) bool {

@@ -25,6 +25,9 @@ func describeDecisions(d *triage.Detail) exceptionCells {
 		if decision.IsReasonUnknown {
 			reason = cmp.Or(reason, unknownCell)
 		}
+		if decision.EndsWithFix {
+			end = cmp.Or(end, "when a fix is available")
+		}
 		hasEnd = hasEnd || end != ""
 		if decision.EndsInScanner {
 			end = unknownCell

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -44,14 +46,18 @@ func (v *view) listExceptions(size int) exceptionsPage {
 		if v.Namespace != "" || v.Owner != "" {
 			exceptions = x.Rules.ListExceptions(v.namespacesIn(x), v.listOpenFindings(x), x.Time)
 		}
+		isSelected := v.selectExceptions(x)
 		for _, e := range exceptions {
-			if (v.Owner != "" || x.Selector != "") && e.Findings+e.FormerFindings == 0 { // it can hide entries of the Findings that were left out
+			if !isSelected(e) {
 				continue
 			}
 
 			row := exceptionRow{Exception: e, Cluster: v.clusterOf(x), hidden: hidden[[3]string{x.context, e.Namespace, e.Kind + "/" + e.Name}]}
 			row.ExpiresSoon = !e.ExpirationTime.IsZero() && e.ExpirationTime.Sub(v.Now) < expiresSoon
-			texts := append([]string{e.Kind, e.Namespace, e.Name, e.Reason}, e.Covers...)
+			texts := append([]string{e.Kind, e.Namespace, e.Name, e.Reason, splitWords(e.Category)}, e.Covers...)
+			if e.HasNoEffect() {
+				texts = append(texts, string(e.Status), "Not in force")
+			}
 			if !v.matches(texts...) && !slices.ContainsFunc(row.hidden, matchesDetail) {
 				continue
 			}
@@ -71,6 +77,37 @@ func (v *view) listExceptions(size int) exceptionsPage {
 	slices.SortStableFunc(expired, func(a, b exceptionRow) int { return b.ExpirationTime.Compare(a.ExpirationTime) })
 	page := paginate(v, slices.Concat(withoutEffect, inForce, expired), size, v.describeHidden)
 	return exceptionsPage{paged: page, InForce: len(inForce), WithoutEffect: len(withoutEffect), Expired: len(expired)}
+}
+
+// selectExceptions returns a function that reports whether a rule hides entries of the selected Findings, or is the selected owner's.
+func (v *view) selectExceptions(x *index) func(triage.Exception) bool {
+	owner := cmp.Or(v.Owner, x.Ownership.Selected)
+	namespaces := sets.New[string]()
+	for _, c := range x.basis.Containers {
+		if c.Owner.MayBe(owner) {
+			namespaces.Insert(c.Namespace)
+		}
+	}
+	for _, f := range v.listIncluded(x) {
+		namespaces.Insert(f.Namespace)
+	}
+
+	return func(e triage.Exception) bool {
+		switch {
+		case e.Findings+e.FormerFindings > 0:
+			return true
+		case x.hasLabelSelector(): // it can hide entries of the Findings that were not read
+			return false
+		case owner == "":
+			return true
+		case e.Namespace == "", e.IsUsed: // it has no owner, or hides only the entries of others
+			return false
+		case e.Workload != "":
+			return namespaces.Has(e.Namespace) && x.owners.Of(e.Namespace, e.Workload).MayBe(owner)
+		default: // it is going to apply to the workloads of all owners in its namespace
+			return namespaces.Has(e.Namespace)
+		}
+	}
 }
 
 // listHidden maps the context, the namespace and the KIND/NAME of each rule to the vulnerabilities that it suppresses now.

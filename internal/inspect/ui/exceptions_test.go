@@ -52,3 +52,50 @@ func TestAReportForSomeFindingsOmitsTheRulesOfOthers(t *testing.T) {
 		g.Expect(strings.Contains(today, "rule-of-another-team")).To(Equal(selector == ""), selector)
 	}
 }
+
+func TestAnOwnersSuppressionsIncludeThoseThatHideNothingYet(t *testing.T) {
+	var rules suppression.Resources
+	add := func(namespace, name string) *candorv1alpha1.Suppression {
+		rule := builder.Suppression(namespace, name, "")
+		rule.Spec.VulnerabilityIDs = []string{"CVE-2027-1000"}
+		rules.Suppressions = append(rules.Suppressions, *rule)
+		return &rules.Suppressions[len(rules.Suppressions)-1]
+	}
+	add("shop", "upcoming").Spec.Category = candorv1alpha1.CategoryFalsePositive
+	add("shop", "last-year").Spec.ExpiresAt = new(march(1))
+	add("shop", "for-a-guest").Spec.Workload = &candorv1alpha1.WorkloadReference{Kind: "Pod", Name: "guest"}
+	add("shop", "hides-for-a-guest").Status.Findings = 1
+	add("blog", "of-another-team")
+
+	s := newScannedSite(t)
+	s.run("shop", "guest", "guest:1", minor).Labels[candorv1alpha1.LabelOwner] = "guests"
+	s.Rules = triage.NewRuleSet(rules)
+	v := visit(s)
+	for query, want := range map[string][]string{"owner=payments": {"upcoming", "last-year"}, "q=Expired": {"last-year"}, "q=False+positive": {"upcoming"}} {
+		v.Expect(v.open("exceptions?"+query).texts(".main b")).To(ConsistOf(want), query)
+	}
+}
+
+func TestAnExportKnowsThatARuleEndsWithAFixEvenWithoutThatRule(t *testing.T) {
+	g, w := NewWithT(t), &auditedWorkload{t: t, flaws: []int{1}, lacksFixes: true}
+	spec := ruleFor(1, "No fix yet")
+	spec.UntilFixAvailable, spec.ExpiresAt = true, nil
+	w.suppress("shared", 1, spec)
+	w.reconcile(1)
+
+	e := exportOf(t, load.Snapshot{Time: march(9).Time, Findings: []candorv1alpha1.Finding{*w.finding}}, 2, 5)
+	g.Expect(rowsOf(t, e)).To(ConsistOf(HaveKeyWithValue("Exception expires (UTC)", "when a fix is available")))
+
+	var report strings.Builder
+	g.Expect(e.WriteHTML(&report)).To(Succeed())
+	g.Expect(strings.Count(report.String(), `"Last day">When a fix is available`)).To(Equal(2), "in the period and today")
+}
+
+func TestATeamWithOnlyUnscannedContainersHasItsDeadlines(t *testing.T) {
+	s := newEmptySite(t)
+	s.leaveUnscanned("shop", "erp", "erp:9")
+	NewWithT(t).Expect(visit(s).open("").text()).NotTo(ContainSubstring("spec.deadlines"))
+
+	s.Findings[0].Status.Deadlines = nil
+	NewWithT(t).Expect(visit(s).open("").text()).To(ContainSubstring("spec.deadlines"))
+}

@@ -34,8 +34,8 @@ type Export struct {
 	view *view
 	// hasEnded is true if the period ended before the export.
 	hasEnded bool
-	// id, if set, is the only vulnerability. unrecorded then holds its occurrences that are in no Finding.
-	id         string
+	// ids, if set, names the only vulnerability. unrecorded then holds its occurrences that are in no Finding.
+	ids        advisoryIDs
 	unrecorded []triage.Occurrence
 }
 
@@ -51,15 +51,14 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 		return nil, errors.New("no cluster has been read yet")
 	}
 	v.IsStatic, v.Now = true, v.ReadTime()
-	if id != "" {
-		id = v.findCurrentID(id)
-	}
-	e := &Export{view: v, Basis: v.Basis, id: id}
+	e := &Export{view: v, Basis: v.Basis}
 	if err := e.setPeriod(period.Since, period.Until); err != nil {
 		return nil, err
 	}
-	if id != "" && !e.hasEnded {
-		e.unrecorded = v.removeRecorded(v.findOccurrences(id), e.listDetails())
+	if id != "" {
+		if err := e.selectAdvisory(v.listIDs(id)); err != nil {
+			return nil, err
+		}
 	}
 	e.describeMissing()
 	e.describeScope()
@@ -68,11 +67,32 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, per
 	return e, ctx.Err()
 }
 
+// selectAdvisory limits the export to one vulnerability.
+func (e *Export) selectAdvisory(ids advisoryIDs) error {
+	e.ids = ids
+	if !e.hasEnded {
+		e.unrecorded = e.view.removeRecorded(e.view.findOccurrences(ids), e.listDetails())
+	}
+
+	if len(e.unrecorded)+len(e.view.selectDetails(ids.matchDetails())) == 0 {
+		return ids.checkAbsence()
+	}
+	return nil
+}
+
+// id returns the name of the only vulnerability, or an empty string.
+func (e *Export) id() string {
+	if len(e.ids) == 0 {
+		return ""
+	}
+	return e.ids[0]
+}
+
 // listDetails returns the rows as they were at the end of the period.
 func (e *Export) listDetails() []*triage.Detail {
 	var details []*triage.Detail
 	for d := range e.rows() {
-		if e.id != "" { // A total counts all IDs of a Record.
+		if e.id() != "" { // A total counts all IDs of a Record.
 			d = new(*d)
 			d.Record = new(*d.Record)
 			d.IDs = []string{d.ID}
@@ -96,7 +116,7 @@ func (e *Export) nameFile(name string) string {
 
 	base, extension, _ := strings.Cut(name, ".")
 	parts := []string{base}
-	for _, part := range []string{path.Base(cluster), cmp.Or(v.Namespace, v.indexes[0].Namespace()), v.Owner, e.id} {
+	for _, part := range []string{path.Base(cluster), cmp.Or(v.Namespace, v.indexes[0].Namespace()), v.Owner, e.id()} {
 		if part = strings.Trim(notInFileName.ReplaceAllString(part, "-"), "-."); part != "" {
 			parts = append(parts, part[:min(len(part), maxPartBytes)])
 		}
@@ -186,8 +206,11 @@ func (e *Export) describeScope() {
 	if v.Owner != "" {
 		e.Notes = append(e.Notes, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(v.Owner))))
 	}
-	if e.id != "" {
-		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id))
+	if e.id() != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id()))
+	}
+	if len(e.ids) > 1 {
+		e.Notes = append(e.Notes, fmt.Sprintf("Scanners also report it as %s, whose rows are included.", strings.Join(e.ids[1:], ", ")))
 	}
 	wasRemoved := func(f *candorv1alpha1.Finding) bool { return triage.HasUnconfirmedRemoval(f, e.Start, e.End) }
 	if names := v.nameFindings(wasRemoved); len(names) > 0 {

@@ -20,7 +20,7 @@ func (e *Export) rows() iter.Seq2[*triage.Detail, *triage.Detail] {
 // selectRows is like rows for the Records that pass a filter.
 func (e *Export) selectRows(filter func(*triage.Record) bool) iter.Seq2[*triage.Detail, *triage.Detail] {
 	includes := func(r *triage.Record) bool { return filter(r) && r.IsPresentDuring(e.Start, e.End) }
-	hasID := matchID(e.id)
+	hasID := e.ids.matchDetails()
 
 	return func(yield func(atEnd, today *triage.Detail) bool) {
 		for _, x := range e.view.indexes {
@@ -34,7 +34,7 @@ func (e *Export) selectRows(filter func(*triage.Record) bool) iter.Seq2[*triage.
 					atEnd, today = e.rewind(x, current, includes)
 				}
 				for i, d := range atEnd {
-					if includes(d.Record) && (e.id == "" || hasID(d)) && !yield(d, today[i]) {
+					if includes(d.Record) && (e.id() == "" || hasID(d)) && !yield(d, today[i]) {
 						return
 					}
 				}
@@ -69,7 +69,7 @@ func (e *Export) rewind(x *index, current []*triage.Detail, includes func(*triag
 			}
 		}
 		today[i] = cmp.Or(today[i], d)
-		d.Image, d.Entries = current[0].Image, today[i].Entries
+		d.Image, d.Entries = cmp.Or(today[i].Image, current[0].Image), today[i].Entries
 	}
 	return atEnd, today
 }

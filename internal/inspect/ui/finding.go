@@ -189,7 +189,7 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 	}
 	matches := v.matchEntries()
 	details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !matches(d) })
-	p.Entries = paginate(v, details, pageSize, v.newDetailRow).at("entries")
+	p.Entries = paginateList(v, "entries", details, pageSize, v.newDetailRow)
 	p.HasVanished = p.Ending == nil && slices.ContainsFunc(p.Entries.Rows, func(row detailRow) bool {
 		return row.Outcome == candorv1alpha1.OutcomeStale && !row.IsLastKnown && !row.IsUnconfirmed
 	})

@@ -53,7 +53,7 @@ func buildImages(_ context.Context, v *view) (any, error) {
 			return !slices.ContainsFunc(i.Containers, func(d *triage.Detail) bool { return matching[d.Finding] })
 		})
 	}
-	return paginate(v, images, imagesPerPage, v.newImageRow), nil
+	return paginateList(v, "images", images, imagesPerPage, v.newImageRow), nil
 }
 
 func (v *view) newImageRow(i *triage.Image) imageRow {

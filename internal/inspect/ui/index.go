@@ -6,6 +6,7 @@ package ui
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -46,6 +47,7 @@ type index struct {
 	basis   triage.Basis
 	owners  triage.Owners
 	running coverage.Running
+	aliases triage.Aliases
 	// prepareSearch must precede a search. Most pages need none.
 	prepareSearch func() error
 	// details holds the IDs of each Finding that has any, sorted by container.
@@ -127,6 +129,9 @@ func (x *index) withReports(ctx context.Context, reports *load.Reports) (*index,
 	if slices.ContainsFunc(x.ranked, func(p *triage.Problem) bool { return full.running.IsIdle(p.Resource()) }) {
 		full.rank()
 	}
+	full.aliases = triage.Aliases{}
+	full.aliases.AddFindings(x.Findings...)
+	maps.Copy(full.aliases, reports.Planner.Search.OtherAliases)
 	full.prepareSearch = sync.OnceValue(func() error { return full.planner.Search.Prepare(ctx, full.Findings, full.Time) })
 	var err error
 	full.details, err = full.planner.ListAllDetails(ctx, x.Findings, x.recordsOf)

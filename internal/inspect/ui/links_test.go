@@ -40,11 +40,14 @@ const (
 	fixed      = "CVE-2026-1003"
 	unselected = "CVE-2026-1004"
 	minor      = "CVE-2026-1005"
+	renamed    = "CVE-2026-1006"
+	formerID   = "GHSA-2222-3333-4444"
 )
 
 var (
 	packageOf = map[string]string{
 		log4Shell: "log4j-core", backdoor: "xz-utils", overdue: "curl", accepted: "openssl", unselected: "tar", minor: "zlib",
+		renamed: "ws", formerID: "ws",
 	}
 	teamOf = map[string]string{"shop": "payments", "cards": "payments", "blog": "customer-communications", "lab": ""}
 	today  = march(28).Time
@@ -101,6 +104,19 @@ func newSite(t *testing.T) *site {
 		rules.Suppressions = append(rules.Suppressions, *rule)
 	}
 	s.Rules = triage.NewRuleSet(rules)
+	return s
+}
+
+// withStaggeredRename adds six containers with one advisory. Two have been rescanned and report its CVE ID, and one has no Finding.
+func (s *site) withStaggeredRename() *site {
+	for _, namespace := range []string{"shop", "cards"} {
+		f := s.run(namespace, "socket", "socket:2", renamed)
+		f.Spec.Tracking.RenamedIDs = []candorv1alpha1.RenamedID{{ID: renamed, FormerID: formerID}}
+	}
+	for _, namespace := range []string{"shop", "blog", "lab"} {
+		s.run(namespace, "chat", "chat:4", formerID)
+	}
+	s.addPod("shop", "chat-copy", "chat:4")
 	return s
 }
 
@@ -308,6 +324,22 @@ func countContainers(page element) int {
 	return page.count("#containers .main") + page.count(".updates .main")
 }
 
+// checkVulnerabilities checks that the page of each ID in a list has at least the containers that its row counts. It also has those of
+// other states and of the advisory's other IDs.
+func (v *visitor) checkVulnerabilities(page element, address string) {
+	for _, cell := range page.find(".id") {
+		row := element{cell.Parent}
+		for _, number := range row.find(".number") {
+			if number.attribute("data-label") != "Containers" {
+				continue
+			}
+			want, _ := strconv.Atoi(number.text())
+			target := v.open(cell.find("a")[0].attribute("href"))
+			v.Expect(target.count("#occurrences .main")+target.count("#unrecorded .main")).To(BeNumerically(">=", want), "%s on %s", row.text(), address)
+		}
+	}
+}
+
 // countedLinks maps the text of a link to a function that counts the same numbers on the page to which it leads.
 var countedLinks = map[string]func(page element) []int{
 	`^(?:Open vulnerabilities|Exploited|Overdue|Suppressed|New this week|Fixed this week) (\d+) (?:in (\d+) container|among)`: func(page element) []int {
@@ -322,11 +354,13 @@ var countedLinks = map[string]func(page element) []int{
 	`^share .* (\d+)$`:                             func(page element) []int { return []int{countContainers(page)} },
 	`^Show the (\d+) not scanned$`:                 func(page element) []int { return []int{page.count(".main")} },
 	`^(\d+) IDs?$`:                                 func(page element) []int { return []int{page.count("#entries .main")} },
+	`^(\d+) containers? without a Finding$`:        func(page element) []int { return []int{page.count("#unrecorded .main")} },
+	` (\d+) in containers without a Finding$`:      func(page element) []int { return []int{sets.New(page.texts("#unrecorded .exploit")...).Len()} },
 	`^(\d+) of them in no Finding$`:                func(page element) []int { return []int{page.count("#unrecorded .main")} },
 }
 
-// checkCount compares the numbers in a link with the rows behind it, and returns the link's pattern.
-func (v *visitor) checkCount(text, from, to string) string {
+// checkCount compares the numbers in a link with the rows behind it, and returns the link's patterns.
+func (v *visitor) checkCount(text, from, to string) (patterns []string) {
 	for pattern, count := range countedLinks {
 		match := regexp.MustCompile(pattern).FindStringSubmatch(text)
 		if match == nil {
@@ -339,11 +373,11 @@ func (v *visitor) checkCount(text, from, to string) string {
 			numbers = append(numbers, n)
 		}
 		v.Expect(count(v.open(to))).To(Equal(numbers), "%q on %s leads to %s", text, from, to)
-		return pattern
+		patterns = append(patterns, pattern)
 	}
 
-	v.Expect(text).To(BeEmpty(), "countedLinks lacks this link on %s", from)
-	return ""
+	v.Expect(patterns).NotTo(BeEmpty(), "countedLinks lacks the link %q on %s", text, from)
+	return patterns
 }
 
 // checkScope checks that a page's forms keep the scope in its address.
@@ -380,6 +414,7 @@ func (v *visitor) crawl(scope url.Values, named string) sets.Set[string] {
 	for ; len(queue) > 0; queue = queue[1:] {
 		address, page := queue[0], v.open(queue[0])
 		v.checkScope(page, address, scope)
+		v.checkVulnerabilities(page, address)
 		if named != "" {
 			v.Expect(page.texts("#scope")).To(ConsistOf(ContainSubstring(named)), address)
 		}
@@ -411,7 +446,7 @@ func (v *visitor) crawl(scope url.Values, named string) sets.Set[string] {
 				text = "share " + element{a.Parent}.text()
 			}
 			if hasNumber.MatchString(text) {
-				met.Insert(v.checkCount(text, address, to))
+				met.Insert(v.checkCount(text, address, to)...)
 			}
 
 			if !repetition.MatchString(to) && !queued.Has(to) {
@@ -424,6 +459,7 @@ func (v *visitor) crawl(scope url.Values, named string) sets.Set[string] {
 }
 
 func TestEveryCountedLinkLeadsToItsRows(t *testing.T) {
+	newSite := func(t *testing.T) *site { return newSite(t).withStaggeredRename() }
 	inTwoClusters := func(t *testing.T) []*site {
 		staging := newSite(t)
 		staging.context = "staging"
@@ -449,6 +485,87 @@ func TestEveryCountedLinkLeadsToItsRows(t *testing.T) {
 			v := visit(test.sites(t)...)
 			v.Expect(v.crawl(test.scope, test.named)).To(Equal(sets.KeySet(countedLinks)))
 		})
+	}
+}
+
+func TestEitherIDOfAnAdvisoryFindsAllItsContainers(t *testing.T) {
+	v := visit(newEmptySite(t).withStaggeredRename())
+	for _, id := range []string{renamed, formerID} {
+		for scope, want := range map[string]int{"": 6, "&namespace=shop": 3, "&namespace=blog": 1, "&namespace=cards": 1} {
+			page := v.open("vulnerability?id=" + id + scope)
+			v.Expect(countContainers(page)).To(Equal(want), id+scope)
+			v.Expect(page.texts("#affected h2")).To(ConsistOf(formatCount(want, "container")+" affected"), id+scope)
+			v.Expect(page.texts("#unrecorded .main b")).To(Or(BeEmpty(), ConsistOf("Pod/chat-copy")), id+scope)
+
+			v.Expect(countContainers(v.open("search?q="+id+scope))).To(Equal(want), id+scope)
+			v.Expect(strings.Count(serve(v.pages, "vulnerabilities.csv?id="+id+scope, today), ",Pod/")).To(Equal(want), id+scope)
+		}
+	}
+
+	// Another cluster can have recorded the rename.
+	staging := newEmptySite(t)
+	staging.context = "staging"
+	staging.run("blog", "chat", "chat:4", formerID)
+	v = visit(newEmptySite(t).withStaggeredRename(), staging)
+	v.Expect(countContainers(v.open("search?cluster=staging&q=" + renamed))).To(Equal(1))
+}
+
+func TestAnOwnerWithoutFindingsGetsTheRowsOfItsExploits(t *testing.T) {
+	s := newEmptySite(t)
+	s.run("shop", "store", "store:1", log4Shell)
+	s.addPod("blog", "store-copy", "store:1")
+	v, scope := visit(s), url.Values{"owner": {teamOf["blog"]}}
+
+	v.Expect(v.crawl(scope, "")).To(HaveKey(ContainSubstring("in containers without a Finding")))
+	for _, address := range []string{"vulnerabilities?state=exploited&", "vulnerabilities?", "images?"} {
+		page := v.open(address + scope.Encode())
+		v.Expect(page.texts("#unrecorded tbody tr")).To(ConsistOf(MatchRegexp("Pod/store-copy.*store:1 "+log4Shell)), address)
+		v.Expect(page.find(".empty")).To(BeEmpty(), address)
+	}
+}
+
+func TestAVulnerabilityStaysWithItsImageWhileACleanSuccessorCrashes(t *testing.T) {
+	for _, remaining := range [][]string{nil, {minor}} {
+		s := newEmptySite(t)
+		f := *s.run("shop", "store", "store:1.0.0", log4Shell, minor)
+		f.Spec.ObservedReason = "No Pod with the new image is ready."
+		f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: log4Shell, Severity: "CRITICAL", Package: "log4j-core", InstalledVersion: "2.14", FixedVersion: "2.17"}}
+		s.pods, s.reports = nil, nil
+		s.run("shop", "store", "store:1.0.1", remaining...)
+		s.Findings = []candorv1alpha1.Finding{f}
+		v := visit(s)
+
+		v.Expect(v.open("images").texts(".image header")[0]).To(MatchRegexp(`^registry.example.com/store:1.0.0 .*1 critical`))
+		v.Expect(v.open("images").find(".image")).To(HaveLen(1 + len(remaining)))
+		v.Expect(v.open("vulnerability?id=" + log4Shell).text()).To(And(MatchRegexp(`log4j-core.*store:1\.0\.0`), Not(ContainSubstring("store:1.0.1"))))
+		v.Expect(serve(v.pages, "vulnerabilities.csv?id="+log4Shell, today)).To(And(ContainSubstring("store:1.0.0"), Not(ContainSubstring("store:1.0.1"))))
+	}
+}
+
+func TestEachStepOfTheOverviewNamesItsWorkloadsOrItsPackage(t *testing.T) {
+	v := visit(newSite(t))
+	step := v.open("").find(".actions li")[0]
+	v.Expect(step.text()).To(ContainSubstring("Merge"))
+	v.Expect(step.texts("a")).To(ContainElements("Pod/store", "Pod/store-mail"))
+
+	s := newEmptySite(t)
+	s.run("shop", "cart", "cart:1", renamed).Status.Severity = candorv1alpha1.SeverityCritical // from an entry without a fix
+	s.run("shop", "chat", "chat:1", formerID)
+	v.Expect(visit(s).open("").texts(".actions li")).To(And(HaveLen(2), HaveEach(MatchRegexp(`^High .*Upgrade ws to 1\.0\.1`))))
+}
+
+func TestEachListOfASearchHasItsOwnPages(t *testing.T) {
+	s := newEmptySite(t)
+	for n := range pageSize + 1 {
+		id := fmt.Sprint("CVE-2025-", 1000+n)
+		s.run("blog", fmt.Sprint("blog-", n), fmt.Sprint("blog:", n), id)
+	}
+	v := visit(s)
+
+	first := v.open("search?q=CVE-2025")
+	for i, want := range [][2]int{{1, pageSize}, {pageSize, 1}} {
+		next := v.open(first.find(".pager a")[i].attribute("href"))
+		v.Expect([2]int{next.count("#vulnerabilities .id"), next.count("#containers .main")}).To(Equal(want))
 	}
 }
 

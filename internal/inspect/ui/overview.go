@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/inspect/triage"
 )
@@ -68,14 +69,19 @@ type fixTimeRow struct {
 	OnTimePercent int
 }
 
-// SetsDeadlines reports whether a policy for the selected namespace sets deadlines, even if no record has one.
+// SetsDeadlines reports whether a policy for the selected namespace sets deadlines, even if no vulnerability has one.
 func (v *view) SetsDeadlines() bool {
 	return slices.ContainsFunc(v.indexes, func(x *index) bool {
 		policies := x.Policies.All()
 		if v.Namespace != "" {
 			policies = x.Policies.For(findings.Identity{Namespace: v.Namespace})
 		}
-		return describeDeadlines(policies) != ""
+
+		// A team can usually not read a ClusterSignalPolicy, but its Findings record the deadlines.
+		hasDeadlines := func(f *candorv1alpha1.Finding) bool {
+			return describeDeadlines(deadline.RecordedAt(f, time.Time{})) != ""
+		}
+		return describeDeadlines(policies) != "" || slices.ContainsFunc(v.listIncluded(x), hasDeadlines)
 	})
 }
 

@@ -56,10 +56,10 @@ func TestATeamSeesTheLastDayOfAClusterSuppression(t *testing.T) {
 }
 
 func TestTheReportNamesWhereARuleAppliedAndThatItWaitsForAFix(t *testing.T) {
-	w := &auditedWorkload{t: t, flaws: []int{1}}
-	w.suppress("shared", 1, ruleFor(1, "No patch yet"))
+	w, rule := &auditedWorkload{t: t, flaws: []int{1}, lacksFixes: true}, ruleFor(1, "No patch yet")
+	rule.UntilFixAvailable = true
+	w.suppress("shared", 1, rule)
 	w.reconcile(1)
-	w.rules.ClusterSuppressions[0].Spec.UntilFixAvailable = true // the workload's entries all have a fix
 
 	s := load.Snapshot{Time: today, Findings: []candorv1alpha1.Finding{*w.finding}, Rules: triage.NewRuleSet(w.rules)}
 	report := reportOf(t, scopedExport(t, s, "", triage.Period{}))

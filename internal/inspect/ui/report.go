@@ -69,7 +69,7 @@ func (e *Export) WriteHTML(w io.Writer) error {
 
 	hash := sha256.Sum256(style)
 	data := map[string]any{
-		"View": v, "Export": e, "ID": e.id, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
+		"View": v, "Export": e, "ID": e.id(), "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
 		"Overview":       with(atEnd, summarize(records, window, names)),
 		"States":         e.countStates(vulnerabilities),
 		"Tables":         tables,
@@ -81,7 +81,7 @@ func (e *Export) WriteHTML(w io.Writer) error {
 		"Policies":       v.listPolicies(),
 		"Unscanned":      e.groupUnscanned(),
 	}
-	if e.id == "" { // These sections are about all IDs.
+	if e.id() == "" { // These sections are about all IDs.
 		data["Exceptions"] = with(*v, v.listExceptions(math.MaxInt32))
 		data["Todo"] = with(*v, todoSection{v.listTodo()})
 		data["Images"] = paginate(v, triage.ListImages(v.listOpen(), v.Now), maxReportImages, func(i *triage.Image) *triage.Image { return i })

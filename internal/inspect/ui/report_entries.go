@@ -152,7 +152,7 @@ func (e *Export) listEntries(details []*triage.Detail) []entryList {
 			case d.Suppressed:
 				key.section = suppressed
 			}
-			if e.id != "" || isUnscanned(d) {
+			if e.id() != "" || isUnscanned(d) {
 				key.Location = place
 			}
 

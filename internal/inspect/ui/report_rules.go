@@ -29,8 +29,6 @@ type appliedRule struct {
 	Rows    int
 	// Namespaces holds those of the rows, because the selector of a cluster-scoped rule is not recorded.
 	Namespaces []string
-	// WaitsForFix is true if the rule still exists in this version, and ends when a fix is available. A history does not record that.
-	WaitsForFix bool
 
 	ids  sets.Set[string]
 	last *triage.Detail
@@ -38,13 +36,6 @@ type appliedRule struct {
 
 // IDs returns the sorted IDs of the rows.
 func (r *appliedRule) IDs() []string { return sets.List(r.ids) }
-
-func (x *index) waitsForFix(version ruleVersion) bool {
-	return slices.ContainsFunc(x.exceptions, func(e triage.Exception) bool {
-		isSameRule := e.Kind+"/"+e.Name == version.Source && e.Namespace == version.Namespace
-		return isSameRule && e.EndsWithFix && e.Reason == version.Reason && e.ExpirationTime.Equal(version.ExpirationTime)
-	})
-}
 
 // listAppliedRules returns the rules that the CSV file names, and those that applied to its rows earlier in the period.
 func (e *Export) listAppliedRules(details []*triage.Detail) []*appliedRule {
@@ -60,7 +51,6 @@ func (e *Export) listAppliedRules(details []*triage.Detail) []*appliedRule {
 			rule := rules[version]
 			if rule == nil {
 				rule = &appliedRule{ruleVersion: version, ids: sets.New[string]()}
-				rule.WaitsForFix = x.waitsForFix(version)
 				rules[version] = rule
 			}
 			rule.Applied.add(applied.Start)

@@ -14,7 +14,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/inspect/triage"
 )
 
 // newScannedSite returns a site in which every container is scanned, and only the namespace blog has Log4Shell.
@@ -80,7 +79,7 @@ func TestTextAroundAnIDHidesNoneOfItsMatches(t *testing.T) {
 	for text, want := range map[string][]string{
 		log4Shell + " (Log4Shell)": {log4Shell}, "Log4Shell(" + log4Shell + ")": {log4Shell}, log4Shell + "—Log4Shell": {log4Shell},
 		log4Shell + " and " + backdoor: {log4Shell, backdoor}, log4Shell + " OR " + backdoor: {log4Shell, backdoor},
-		log4Shell + " " + backdoor + " log4j": {log4Shell, backdoor}, "CVE-2021-99999 xz": {backdoor}, backdoor + " or CVE-2021-99999": {backdoor},
+		log4Shell + " " + backdoor + " log4j": {log4Shell, backdoor}, "CVE-2021-99999, xz": {backdoor}, backdoor + " or CVE-2021-99999": {backdoor},
 	} {
 		page := v.open("search?q=" + url.QueryEscape(text))
 		v.Expect(page.texts(".id b")).To(ConsistOf(want), text)
@@ -93,14 +92,32 @@ func TestTextAroundAnIDHidesNoneOfItsMatches(t *testing.T) {
 	v.Expect(v.open(list.find(".notice a")[0].attribute("href")).texts(".id b")).To(ConsistOf(log4Shell))
 }
 
-func TestANarrowedSearchLinksToTheResultOfTheCommand(t *testing.T) {
-	v, text := visit(newSite(t)), log4Shell+" admin"
-	page := v.open("search?q=" + url.QueryEscape(text))
-	v.Expect(page.texts("#containers .main b")).To(And(HaveLen(3), HaveEach("Pod/store-admin")))
+func TestAnIDWithOtherWordsFindsExactlyTheContainersOfTheID(t *testing.T) {
+	v := visit(newSite(t))
+	want := v.open("search?q=" + log4Shell).texts("#containers .main")
+	for _, words := range []string{"admin", "OpenSSL", "xz ledger"} {
+		page := v.open("search?q=" + url.QueryEscape(log4Shell+" "+words))
+		v.Expect(page.texts("#containers .main")).To(Equal(want), words)
+		v.Expect(page.texts(".id b")).To(ConsistOf(log4Shell), words)
+		v.Expect(page.find("#ignored")).To(HaveLen(1), words)
+	}
+}
 
-	found := v.pages.states[0].index.planner.Search.Run(triage.ParseQuery(text).WithIDsAsAlternatives(), func(string, string) bool { return true })
-	_, tally := triage.ListMatches(found.Occurrences, func(string) triage.Advisory { return triage.Advisory{} })
-	v.Expect(v.open(page.find("#words a")[0].attribute("href")).text()).To(ContainSubstring(tally.String()))
+func TestATitleIsNoAllClear(t *testing.T) {
+	v := visit(newScannedSite(t))
+	for _, text := range []string{"log4shell", "log4shell shop", "log4j 9.9, log4shell"} {
+		page := v.open("search?q=" + url.QueryEscape(text))
+		v.Expect(page.text()).To(And(ContainSubstring(`"log4shell" is not an ID`), ContainSubstring("cannot be ruled out")), text)
+		v.Expect(page.find(".complete")).To(BeEmpty())
+	}
+	for _, text := range []string{"log4j 9.9", "left-pad@1.0.0", "CVE-2021-99999", "ALAS2-2024-2612"} {
+		v.Expect(v.open("search?q="+url.QueryEscape(text)).text()).To(ContainSubstring("has a vulnerability for"), text)
+	}
+
+	for _, path := range []string{"vulnerability", "report.html", "vulnerabilities.csv"} {
+		v.Expect(serve(v.pages, path+"?id=log4shell", today)).To(And(HavePrefix("400"), ContainSubstring("must be one ID")), path)
+		v.Expect(serve(v.pages, path+"?id=CVE-2021-99999", today)).To(HavePrefix("200"), path)
+	}
 }
 
 func TestAMalformedIDIsNoAllClear(t *testing.T) {

@@ -24,11 +24,6 @@ type searchPage struct {
 	// Unscanned holds the matching containers that could not be searched.
 	Unscanned paged[coverageRow]
 
-	// IDs links to the search for each ID alone, if the text has words next to its IDs.
-	IDs []shareRow
-	// Wider links to the whole result of the cve command, if the page shows only the part that matches every word.
-	Wider *shareRow
-
 	// Ignored is set if only the IDs in the text were searched.
 	Ignored string
 	Hint    string
@@ -52,29 +47,23 @@ func buildSearch(_ context.Context, v *view) (any, error) {
 	if v.filter.IsEmpty() {
 		return searchPage{}, nil
 	}
-	query := v.filter.WithIDsAsAlternatives()
+	query := v.filter.WithIDsAlone()
 	p := searchPage{Ignored: v.filter.DescribeIgnoredWords(), Hint: query.DescribeNoMatch(), InstalledCommand: v.formatInstalledCommand()}
 
-	all := v.search(query)
-	v.checkSpelling(all)
-	p.IDs = v.countEachID(all)
-
-	shown := all
-	if v.query.Get("words") != "any" {
-		shown = v.filter.Narrow(all)
-	}
-	if len(shown) < len(all) {
-		p.Wider = &shareRow{link{URL: v.With("words", "any", "page", "")}, len(splitByContainer(all))}
+	found := v.search(query)
+	v.checkSpelling(found)
+	if len(found) == 0 && len(v.Failures) == 0 {
+		v.checkNames(query.ListNames())
 	}
 
-	matches, tally := triage.ListMatches(shown, v.Advisory)
+	matches, tally := triage.ListMatches(found, v.Advisory)
 	p.Tally = tally
-	p.Owners = v.listShares(locateOccurrences(shown))
-	p.Vulnerabilities = paginate(v, matches, pageSize, func(m triage.Match) triage.Match { return m })
-	p.Containers = paginate(v, splitByContainer(shown), pageSize, v.newMatchRow).at("containers")
+	p.Owners = v.listShares(locateOccurrences(found))
+	p.Vulnerabilities = paginateList(v, "vulnerabilities", matches, pageSize, func(m triage.Match) triage.Match { return m })
+	p.Containers = paginateList(v, "containers", splitByContainer(found), pageSize, v.newMatchRow)
 
 	unscanned := slices.DeleteFunc(v.Basis.Unscanned(), func(c triage.ContainerCoverage) bool { return !v.matchesContainer(c) })
-	p.Unscanned = paginate(v, unscanned, pageSize, v.newCoverageRow).at("unscanned")
+	p.Unscanned = paginateList(v, "unscanned", unscanned, pageSize, v.newCoverageRow)
 	return p, nil
 }
 
@@ -93,19 +82,21 @@ func (v *view) checkSpelling(found []triage.Occurrence) {
 	}
 }
 
-// countEachID returns the result of a search for each ID alone, if there are words next to the IDs.
-func (v *view) countEachID(found []triage.Occurrence) []shareRow {
-	if !v.filter.HasWordsNextToIDs() {
-		return nil
+// checkNames reports the words that nothing in the scope has, such as a title, which would otherwise read as an all-clear.
+func (v *view) checkNames(names []string) {
+	for _, x := range v.indexes {
+		names = x.planner.Search.SelectUnknown(names, v.includesWorkloadOf(x))
 	}
+	for _, name := range names {
+		v.Failures = append(v.Failures, triage.DescribeUnknownName(name))
+	}
+}
 
-	var rows []shareRow
-	for _, id := range triage.ParseQuery(v.Search).IDs() {
-		alone := v.parseQuery(id)
-		own := slices.DeleteFunc(slices.Clone(found), func(o triage.Occurrence) bool { return !alone.MatchesOccurrence(o) })
-		rows = append(rows, shareRow{link{id, v.URL("search", "q", id)}, len(splitByContainer(own))})
+// includesWorkloadOf returns a function that reports whether a workload of one cluster may have the selected namespace and owner.
+func (v *view) includesWorkloadOf(x *index) func(namespace, workload string) bool {
+	return func(namespace, workload string) bool {
+		return v.includesNamespace(namespace) && (v.Owner == "" || x.owners.Of(namespace, workload).MayBe(v.Owner))
 	}
-	return rows
 }
 
 func (v *view) formatInstalledCommand() string {
@@ -124,9 +115,7 @@ func (v *view) search(q triage.Query) []triage.Occurrence {
 			v.Failures = append(v.Failures, fmt.Sprintf("Cluster %s could not be searched: %v.", x.context, err))
 			continue
 		}
-		found := x.planner.Search.Run(q, func(namespace, workload string) bool {
-			return v.includesNamespace(namespace) && (v.Owner == "" || x.owners.Of(namespace, workload).MayBe(v.Owner))
-		})
+		found := x.planner.Search.Run(q, v.includesWorkloadOf(x))
 		if found.IsRefused {
 			v.Failures = append(v.Failures, fmt.Sprintf(
 				"The search matches more than %s. Use a whole name or an ID, select a namespace, or run kubectl candor cve.",

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -131,7 +129,7 @@ func (v *view) selectAction() []*triage.Detail {
 func (v *view) listTodo() todo {
 	var tasks []*task
 	var rebuilds []note
-	actions, named, causes := v.listActions(), sets.New[string](), nextstep.Causes{}
+	actions, causes := v.listActions(), nextstep.Causes{}
 	if !v.IsPreview() { // a preview has no page of updates that could list the others
 		actions = actions[:min(len(actions), maxTasks)]
 	}
@@ -142,6 +140,7 @@ func (v *view) listTodo() todo {
 		t.Named = t.Named[:min(len(t.Named), maxNamed)]
 		if first := a.Tasks[0]; first.Kind == nextstep.TakeStep {
 			t.Update = v.newTaskUpdate(first, causes)
+			t.Update.Locations, t.Update.Others = v.locateFirst(v.indexOf(a.Details[0].Record), first.Findings)
 			if t.Update.Chart == "" {
 				t.OtherImages = len(first.Images) - 1
 			}
@@ -156,7 +155,7 @@ func (v *view) listTodo() todo {
 			}
 		}
 		if a.HasFix {
-			t.Upgrades = describeUpgrades(a, named)
+			t.Upgrades = describeUpgrades(a)
 		}
 		tasks = append(tasks, t)
 	}
@@ -199,20 +198,17 @@ func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
 	return notes
 }
 
-// describeUpgrades returns a text such as "zlib to 1.3.1". It adds that upgrade to those that are named, and repeats none.
-func describeUpgrades(a *triage.Action, named sets.Set[string]) string {
+// describeUpgrades returns a text such as "zlib to 1.3.1".
+func describeUpgrades(a *triage.Action) string {
+	if a.Package == "" {
+		return "the packages"
+	}
+
 	version, others := a.Upgrades()
 	text := a.Package
 	if version != "" {
 		text += " to " + version
 	}
-	switch {
-	case a.Package == "":
-		return "the packages"
-	case named.Has(text):
-		return formatCount(others+1, "package")
-	}
-	named.Insert(text)
 	if others > 0 {
 		text += ", and " + formatCount(others, "more package") + ","
 	}

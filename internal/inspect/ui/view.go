@@ -157,15 +157,24 @@ func (v *view) includesRank(rank findings.Rank) bool {
 	return v.Severity == "" || rank.String() == v.Severity
 }
 
-// parseQuery also finds the IDs that have replaced the searched ones.
+// parseQuery also finds the aliases of the searched IDs.
 func (v *view) parseQuery(text string) triage.Query {
 	q := triage.ParseQuery(text)
-	for _, x := range v.indexes {
-		if !q.IsEmpty() {
-			q = q.WithRenamedIDs(x.Findings)
+	if q.IsEmpty() {
+		return q
+	}
+	return q.WithAliases(v.collectAliases())
+}
+
+// collectAliases covers all Findings that the user can read, whatever the scope, because an alias is a fact about an ID.
+func (v *view) collectAliases() triage.Aliases {
+	aliases := triage.Aliases{}
+	for _, s := range v.states {
+		if s.index != nil {
+			maps.Copy(aliases, s.index.aliases)
 		}
 	}
-	return q
+	return aliases
 }
 
 // matches reports whether the search matches a row that has only these texts.
@@ -174,14 +183,14 @@ func (v *view) matches(texts ...string) bool { return v.filter.InText(texts...).
 // matchSearch returns a function that reports whether the search matches an ID in its container. It is fastest for adjacent details of a
 // Finding.
 func (v *view) matchSearch() func(*triage.Detail) bool {
-	var last *candorv1alpha1.Finding
+	var last *triage.Detail
 	var left triage.Query
 	return func(d *triage.Detail) bool {
 		if v.filter.IsEmpty() {
 			return true
 		}
-		if d.Finding != last {
-			last, left = d.Finding, v.filter.In(findings.IdentityOf(d.Finding), d.Image.Artifact)
+		if last == nil || d.Finding != last.Finding || d.Image != last.Image {
+			last, left = d, v.filter.In(findings.IdentityOf(d.Finding), d.Image.Artifact)
 		}
 		return left.MatchesDetail(d)
 	}
@@ -302,30 +311,33 @@ type paged[T any] struct {
 // Omitted returns the number of items that are not on the page.
 func (p paged[T]) Omitted() int { return p.Total - len(p.Rows) }
 
-// at returns p with links that scroll to the element with an ID, for a list that is not at the top of its page.
-func (p paged[T]) at(id string) paged[T] {
-	if p.Previous != "" {
-		p.Previous += "#" + id
-	}
-	if p.Next != "" {
-		p.Next += "#" + id
-	}
-	return p
-}
-
 // paginate converts the items on the requested page to rows. A file has only the first page.
 func paginate[T, R any](v *view, items []T, size int, convert func(T) R) paged[R] {
-	number, _ := strconv.Atoi(v.query.Get("page"))
+	return paginateList(v, "", items, size, convert)
+}
+
+// paginateList is like paginate for one of a page's several lists, whose name is the ID of its element. Its links scroll to that element,
+// and show the first rows of the other lists.
+func paginateList[T, R any](v *view, list string, items []T, size int, convert func(T) R) paged[R] {
+	number := 1
+	if cmp.Or(v.query.Get("list"), list) == list {
+		number, _ = strconv.Atoi(v.query.Get("page"))
+	}
 	number = max(min(number, (len(items)+size-1)/size), 1)
+
 	p := paged[R]{First: (number-1)*size + 1, Last: min(number*size, len(items)), Total: len(items)}
 	for _, item := range items[p.First-1 : p.Last] {
 		p.Rows = append(p.Rows, convert(item))
 	}
+
+	linkTo := func(number int) string {
+		return strings.TrimSuffix(v.With("page", strconv.Itoa(number), "list", list)+"#"+list, "#")
+	}
 	if number > 1 {
-		p.Previous = v.With("page", strconv.Itoa(number-1))
+		p.Previous = linkTo(number - 1)
 	}
 	if p.Last < p.Total {
-		p.Next = v.With("page", strconv.Itoa(number+1))
+		p.Next = linkTo(number + 1)
 	}
 	return p
 }
@@ -384,7 +396,7 @@ func (v *view) FixedBy() string { return v.query.Get("fixedBy") }
 // Hidden returns the parameters that the form for filtering a page must keep.
 func (v *view) Hidden() map[string]string {
 	hidden, filters := map[string]string{}, v.Filters()
-	names := []string{"name", "in", "id", "action", "within", "exception", "fixedBy", "words", "sort", "cluster", "namespace", "owner"}
+	names := []string{"name", "in", "id", "action", "within", "exception", "fixedBy", "sort", "cluster", "namespace", "owner"}
 	if v.page.path == "search" { // its search box is in another form
 		names = append(names, "q")
 	}

@@ -46,11 +46,10 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 		cleared := sets.New(v.selectAction()...)
 		details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !cleared.Has(d) })
 	}
-	p, err := v.listVulnerabilities(details, pageSize)
+	p, err := v.listVulnerabilities(details)
 	if v.Action() != "" || exception != "" || v.FixedBy() != "" {
 		p.Owners = v.listShares(v.locateDetails(details))
-		p.Containers = paginate(v, slices.Collect(triage.SplitByFinding(details)), pageSize, v.newFindingRow).at("containers")
-		p.paged = p.at("vulnerabilities")
+		p.Containers = paginateList(v, "containers", slices.Collect(triage.SplitByFinding(details)), pageSize, v.newFindingRow)
 	}
 	return p, err
 }
@@ -80,7 +79,7 @@ func (v *view) locateDetails(details []*triage.Detail) []location {
 	return locations
 }
 
-func (v *view) listVulnerabilities(details []*triage.Detail, size int) (vulnerabilitiesPage, error) {
+func (v *view) listVulnerabilities(details []*triage.Detail) (vulnerabilitiesPage, error) {
 	type row = *triage.Vulnerability
 	all, tally := triage.ListVulnerabilities(details, v.Now)
 	err := sortRows(v, all, map[string]func(a, b row) int{
@@ -91,5 +90,5 @@ func (v *view) listVulnerabilities(details []*triage.Detail, size int) (vulnerab
 		"seen":       func(a, b row) int { return b.FirstSeenTime.Compare(a.FirstSeenTime) },
 		"due":        func(a, b row) int { return compareDue(a.DueTime, b.DueTime) },
 	})
-	return vulnerabilitiesPage{paged: paginate(v, all, size, func(item row) row { return item }), Tally: tally}, err
+	return vulnerabilitiesPage{paged: paginateList(v, "vulnerabilities", all, pageSize, func(item row) row { return item }), Tally: tally}, err
 }
