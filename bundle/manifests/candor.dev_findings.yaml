@@ -849,6 +849,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        untilFixAvailable:
+                          description: untilFixAvailable is true if this version of
+                            the rule was going to end for each entry when a fix is
+                            available.
+                          type: boolean
                       required:
                       - startTime
                       type: object
