@@ -52,6 +52,8 @@ var (
 	titlePunctuation = regexp.MustCompile(`[^a-z\d@]+`)
 	// markdownRule matches the line below the header of a Markdown table.
 	markdownRule = regexp.MustCompile(`^[\s|:-]*(-[\s:]*\||\|[\s:]*-)[\s|:-]*$`)
+	// markdownMarkup removes bold type, and the escaped bars that do not end a cell.
+	markdownMarkup = strings.NewReplacer("**", "", `\|`, ",")
 	// tableComment matches a comment, but not a row that starts with a number such as #12.
 	tableComment = regexp.MustCompile(`^\s*#+(\s|$)`)
 	// dottedVersion matches a text that starts with a version, or with the sign before one.
@@ -124,7 +126,7 @@ func (h header) newError(content, title string) error {
 	}
 	named := min(len(quoted), maxNamed)
 
-	return fmt.Errorf("the header does not show which of the columns %s%s has %s: name only that column %s",
+	return fmt.Errorf("the header does not show which of the columns %s%s has %s: rename that column to %s, and any similar one to Other",
 		strings.Join(quoted[:named], ", "), formatOmitted(len(quoted)-named), content, title)
 }
 
@@ -296,7 +298,7 @@ func (t *table) splitRows() ([]row, error) {
 	var rows []row
 	if t.separator == '|' {
 		for i, line := range lines {
-			rows = append(rows, row{t.start + i, strings.Split(strings.ReplaceAll(line, `\|`, ","), "|")})
+			rows = append(rows, row{t.start + i, strings.Split(markdownMarkup.Replace(line), "|")})
 		}
 		return rows, nil
 	}

@@ -22,7 +22,7 @@ var tables = map[string][]string{
 	"| Package | Versions | ID |\n| :-- | :-- | :-- |\n| `ws` | 8.16.0, 8.17.0 | ADV-1001 |\n":     {"ws"},
 	"Package | Version(s)\n--- | ---\nws | 8.16.0<br />8.17.0\n\nxz@5.6.0":                         {"ws", "liblzma5"},
 	"| Package | Compromised Versions | Safe Version |\n|---|---|---|\n| ws | 8.16.0 | 8.17.0 |\n": nil,
-	"| Name | Notes | Versions |\n|-|-|-|\n| ws | a \\| b, see CVE-2026-1234 | All |\n":            {"ws"},
+	"| Name | Notes | Versions |\n|-|-|-|\n| **ws** | a \\| b, see CVE-2026-1234 | All |\n":        {"ws"},
 	"package_name,package_versions,sources\nws,8.16.0,\"xz, aws-sdk\"\n":                           nil,
 	"package_name,package_type,versions\nws,npm,\"[8.16.0], [8.17.0]\"\n":                          {"ws"},
 	"artifact_type,name,affected_versions\npypi package,ws,8.17.0\nnpm package,aws-sdk,8.17.0\n":   {"aws-sdk"},
