@@ -32,7 +32,7 @@ func FuzzParseQuery(f *testing.F) {
 		g, q := NewWithT(t), ParseQuery(text)
 		g.Expect(q.IsMatched()).To(Equal(q.IsEmpty()), "only an empty text matches everything")
 		for _, id := range q.IDs() {
-			g.Expect(q.WithIDsAsAlternatives().Matches(&findings.Entry{ID: id})).To(BeTrue(), id)
+			g.Expect(q.WithIDsAlone().Matches(&findings.Entry{ID: id})).To(BeTrue(), id)
 		}
 
 		// Each stage of a search only removes conditions.
@@ -40,7 +40,7 @@ func FuzzParseQuery(f *testing.F) {
 			g.Expect(q.In(container, image).InText("Open").Matches(&entry)).To(BeTrue())
 		}
 
-		withID := ParseQuery(text + ", " + entry.ID).WithIDsAsAlternatives()
+		withID := ParseQuery(text + ", " + entry.ID).WithIDsAlone()
 		g.Expect(withID.Matches(&entry)).To(BeTrue(), "no text hides a further ID")
 	})
 }
