@@ -2012,6 +2012,7 @@ spec:
                       - EntriesFixed
                       - UpdateProposed
                       - Suppressed
+                      - RolloutFailed
                       type: string
                     sink:
                       description: sink has the form POLICY/SINK.

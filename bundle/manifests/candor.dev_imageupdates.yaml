@@ -3712,6 +3712,16 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    scaledToZero:
+                      description: scaledToZero is true if the workload was scaled
+                        to zero after it had failed or was down, and still has no
+                        Pods.
+                      type: boolean
+                    staging:
+                      description: |-
+                        staging is true if the fixes.after of a policy names the workload's namespace or cluster. This field is unset until the rollout has
+                        failed, or its workload is down.
+                      type: boolean
                     startTime:
                       description: startTime is the time when Candor first saw the
                         rollout.
@@ -3759,6 +3769,10 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                       type: object
+                    workedBefore:
+                      description: workedBefore is true unless Candor had seen the
+                        workload fail before the rollout began.
+                      type: boolean
                   required:
                   - container
                   - digest

@@ -634,6 +634,7 @@ spec:
                         - EntriesFixed
                         - UpdateProposed
                         - Suppressed
+                        - RolloutFailed
                         type: string
                       maxItems: 32
                       type: array
@@ -648,8 +649,8 @@ spec:
                       type: string
                     mention:
                       description: |-
-                        mention is added to the messages of a Slack sink that announce a new exploit or a failed rollout. Write up to five mentions in
-                        Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
+                        mention is added to the messages of a Slack sink that announce a new exploit, or a failed rollout outside staging. Write up to five
+                        mentions in Slack's syntax, separated by spaces: `<!here>`, `<!channel>`, `<!subteam^GROUP_ID>` or `<@USER_ID>`.
                       maxLength: 200
                       minLength: 1
                       type: string
@@ -1169,6 +1170,54 @@ spec:
                 items:
                   description: SinkStatus is the current state of a notification sink.
                   properties:
+                    alarms:
+                      description: alarms lists the failed rollouts that the sink
+                        has received, and whose end it has yet to receive. This field
+                        is internal to Candor.
+                      items:
+                        description: Alarm is a workload that has failed with an update,
+                          or is down with it. An Alarm without a name stands for several
+                          workloads.
+                        properties:
+                          down:
+                            description: down is true if none of the workload's Pods
+                              works.
+                            type: boolean
+                          kind:
+                            description: kind is the kind of the workload.
+                            maxLength: 63
+                            type: string
+                          name:
+                            description: name is the name of the workload.
+                            maxLength: 253
+                            type: string
+                          namespace:
+                            description: namespace is the namespace of the workload.
+                            maxLength: 63
+                            type: string
+                          staging:
+                            description: staging is true if the workload is in staging.
+                            type: boolean
+                          startTime:
+                            description: startTime is the time since which the workload
+                              is down, or else the time of its failure.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                          stuckPod:
+                            description: stuckPod is a Pod that Kubernetes does not
+                              replace, although the workload has another version now.
+                            maxLength: 253
+                            type: string
+                          version:
+                            description: version names the image or the chart with
+                              its version, as in "nginx 1.27.5".
+                            maxLength: 512
+                            type: string
+                        type: object
+                      maxItems: 512
+                      type: array
+                      x-kubernetes-list-type: atomic
                     announcements:
                       description: |-
                         announcements lists the changes that a chat or Email sink has received at once in the last 7 days, oldest first. The list outlasts
