@@ -59,7 +59,7 @@ func (a Applied) versions() []suppression.Version {
 	})
 }
 
-// Digest returns the value of exceptionsDigest.
+// Digest returns the value of exceptionsDigest. It omits UntilFixAvailable, which the stored digests lack.
 func (a Applied) Digest() string {
 	if len(a) == 0 {
 		return ""
@@ -68,9 +68,6 @@ func (a Applied) Digest() string {
 	hash := sha256.New()
 	for _, v := range a.versions() {
 		_, _ = fmt.Fprintf(hash, "%s %s %s %d %s\n", v.Rule, stablequote.Quote(v.Reason), v.ReasonDigest, v.Expiration.Unix(), joinKeys(a[v]))
-		if v.UntilFixAvailable { // The other rules keep the digests that are stored.
-			_, _ = fmt.Fprintln(hash, "untilFixAvailable")
-		}
 	}
 	return hex.EncodeToString(hash.Sum(nil)[:8])
 }
@@ -87,6 +84,26 @@ func versionOf(e candorv1alpha1.AppliedException) suppression.Version {
 	return suppression.Version{
 		Rule: e.Rule, Reason: e.Reason, ReasonDigest: e.ReasonDigest, Expiration: e.ExpirationTime.UTC(), UntilFixAvailable: e.UntilFixAvailable,
 	}
+}
+
+// isRecordOf ignores UntilFixAvailable. Older records lack that field, so a difference does not prove that the rule was edited.
+func isRecordOf(e *candorv1alpha1.AppliedException, v suppression.Version) bool {
+	v.UntilFixAvailable = e.UntilFixAvailable
+	return versionOf(*e) == v
+}
+
+// EndsWithFix reports whether a recorded rule was going to end when a fix is available. rule is today's rule of that name, or nil. It
+// supplies the answer for a record that has not been written since the field or the rule changed.
+func EndsWithFix(e *candorv1alpha1.AppliedException, rule *suppression.Rule) bool {
+	isSettled := e.UntilFixAvailable && !e.EndTime.IsZero()
+	if isSettled || rule == nil || rule.Spec.UntilFixAvailable == e.UntilFixAvailable {
+		return e.UntilFixAvailable
+	}
+
+	if isRecordOf(e, suppression.VersionOf(rule, nil)) {
+		return rule.Spec.UntilFixAvailable
+	}
+	return e.UntilFixAvailable
 }
 
 // StillApplied returns the exceptions in h that have not ended.
@@ -112,6 +129,13 @@ func RecordExceptions(h *candorv1alpha1.History, applied Applied, at time.Time, 
 		if !e.EndTime.IsZero() {
 			list = append(list, e)
 			continue
+		}
+
+		// The record continues whatever its UntilFixAvailable is, and gets the rule's value.
+		toggled := versionOf(e)
+		toggled.UntilFixAvailable = !e.UntilFixAvailable
+		if len(applied[toggled]) > 0 {
+			e.UntilFixAvailable = toggled.UntilFixAvailable
 		}
 
 		version, keys := versionOf(e), sets.New(SplitIDs(e.IDs)...)

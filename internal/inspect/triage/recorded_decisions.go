@@ -89,7 +89,7 @@ func (p *Planner) listRecorded(d *Detail, recorded map[string][]*candorv1alpha1.
 				continue
 			}
 			list = append(list, AppliedDecision{
-				Decision: p.restoreDecision(e),
+				Decision: p.restoreDecision(d.Finding, e),
 				Start:    slices.MaxFunc([]time.Time{start, e.StartTime.Time}, time.Time.Compare),
 				End:      slices.MinFunc([]time.Time{end, history.EndOf(e.TimeSpan).Add(-time.Second)}, time.Time.Compare),
 			})
@@ -111,7 +111,7 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 					d.MayLackDecisions = true
 					continue
 				}
-				d.addDecision(p.restoreDecision(e))
+				d.addDecision(p.restoreDecision(r.Finding, e))
 			}
 		}
 		if rule := suppression.RuleOfException(r.Exception); rule != nil {
@@ -163,9 +163,10 @@ func listKeys(f *candorv1alpha1.Finding, id string) []string {
 	return keys
 }
 
-func (p *Planner) restoreDecision(e *candorv1alpha1.AppliedException) Decision {
+func (p *Planner) restoreDecision(f *candorv1alpha1.Finding, e *candorv1alpha1.AppliedException) Decision {
 	kind, name := suppression.ParseReference(e.Rule)
-	d := Decision{Source: kind + "/" + name, ExpirationTime: e.ExpirationTime.UTC(), Reason: e.Reason, EndsWithFix: e.UntilFixAvailable}
+	d := Decision{Source: kind + "/" + name, ExpirationTime: e.ExpirationTime.UTC(), Reason: e.Reason}
+	d.EndsWithFix = history.EndsWithFix(e, p.rules.In(f.Namespace).Find(e.Rule))
 	if e.ReasonDigest == "" {
 		return d
 	}
