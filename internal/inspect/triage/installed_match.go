@@ -18,8 +18,9 @@ import (
 type wantedPackage struct {
 	name string
 	// versions holds the starts of the versions that match. Without any, every version does.
-	versions  []string
-	ecosystem findings.Ecosystem
+	versions []string
+	// ecosystem is the one in the name, which is then exact. onlyIn can also be from a table's column, and only excludes the others.
+	ecosystem, onlyIn findings.Ecosystem
 	// isPart is true if the name can be any part of a package's name.
 	isPart bool
 	// isTarball is true if the name is from a file of npm, which omits the scope or joins it to the name with a dash.
@@ -93,10 +94,10 @@ func (w *wantedPackage) isGoRelease() bool {
 // names reports whether w names a package or its source package.
 func (w *wantedPackage) names(p *listedPackage) bool {
 	name := strings.ToLower(p.name)
-	isKnown := w.ecosystem != findings.EcosystemUnknown && p.ecosystem != findings.EcosystemUnknown
+	isKnown := w.onlyIn != findings.EcosystemUnknown && p.ecosystem != findings.EcosystemUnknown
 
 	switch {
-	case isKnown && w.ecosystem != p.ecosystem:
+	case isKnown && w.onlyIn != p.ecosystem:
 		return false
 	case w.name == suppression.AnyName:
 		return true

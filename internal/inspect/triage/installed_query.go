@@ -64,8 +64,9 @@ var (
 	// malwareID matches the IDs of the OpenSSF's list of malicious packages, which no scanner's report has.
 	malwareID = regexp.MustCompile(`^mal-\d{4}-\d+$`)
 	// nickname matches the best-known names of vulnerabilities and attacks, which otherwise look like those of packages.
-	nickname = regexp.MustCompile(`^([a-z]+[24]shell|shellshock|heartbleed|regresshion|ingressnightmare|sha[i1]-hulud|s1ngularity|pwnkit)$`)
-	listFile = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
+	nickname    = regexp.MustCompile(`^([a-z]+[24]shell|shellshock|heartbleed|regresshion|ingressnightmare|sha[i1]-hulud|s1ngularity|pwnkit)$`)
+	plainNumber = regexp.MustCompile(`^\d+(\.\d+)?$`)
+	listFile    = regexp.MustCompile(`^[^@:]+\.(txt|csv|tsv)$`)
 )
 
 // ParsePackageQuery reads a single line or a list. It returns an error for any text that it does not understand, because a name that
@@ -160,7 +161,32 @@ func readLine(line string, isList bool) ([]*packageEntry, error) {
 			return nil, err
 		}
 	}
+
+	if isList {
+		for _, e := range entries {
+			if err := e.checkFurtherVersions(line); err != nil {
+				return nil, err
+			}
+		}
+	}
 	return entries, nil
+}
+
+// checkFurtherVersions refuses a version after the first one that can be another column: a date, or a score or a count in a line such as
+// "next,15.0.0,9.8". It requires read.
+func (e *packageEntry) checkFurtherVersions(line string) error {
+	// The last reading has all versions, including one that is part of the name.
+	further := max(len(e.readings[len(e.readings)-1].versions)-1, 0)
+	isRow := strings.ContainsAny(line, ",;\t") && !pinnedPackage.MatchString(e.names[0])
+
+	for _, typed := range e.versions[len(e.versions)-further:] {
+		isNumberInRow := isRow && plainNumber.MatchString(typed)
+		if isNumberInRow || isoDate.MatchString(typed) {
+			return fmt.Errorf("%s may be another column: add a header such as Package,Version,Other, or put @ before it if it is a version",
+				quoteStart(typed))
+		}
+	}
+	return nil
 }
 
 // splitItems returns the lowercase texts between the separators of a line or a cell.
@@ -306,6 +332,7 @@ func (e *packageEntry) read(isList bool) error {
 		readings, err := e.readName(name, isList)
 		firstErr = cmp.Or(firstErr, err)
 		for _, w := range readings {
+			w.onlyIn = cmp.Or(w.ecosystem, e.ecosystem)
 			w.wordsBefore, w.wordsAfter = words[:i], words[i+1:]
 			e.readings = append(e.readings, &w)
 		}
@@ -324,7 +351,7 @@ func (q PackageQuery) Len() int { return len(q.entries) }
 
 // RequiresAny reports whether an entry can match only in one of the ecosystems.
 func (q PackageQuery) RequiresAny(ecosystems ...findings.Ecosystem) bool {
-	return slices.ContainsFunc(q.entries, func(e *packageEntry) bool { return slices.Contains(ecosystems, e.readings[0].ecosystem) })
+	return slices.ContainsFunc(q.entries, func(e *packageEntry) bool { return slices.Contains(ecosystems, e.readings[0].onlyIn) })
 }
 
 // CheckWords returns an error for an entry such as "chalk debug", which is probably two packages: it has no match, and its other words are

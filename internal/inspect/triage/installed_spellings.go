@@ -54,7 +54,6 @@ func (e *packageEntry) readName(typed string, isList bool) ([]wantedPackage, err
 	if err != nil {
 		return nil, err
 	}
-	w.ecosystem = cmp.Or(w.ecosystem, e.ecosystem)
 	if !isValidName(w) {
 		return nil, fmt.Errorf("%s is not a package: specify NAME or NAME@VERSION, as in xz@5.6.0", quoteStart(typed))
 	}

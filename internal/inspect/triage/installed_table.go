@@ -41,7 +41,7 @@ var columnTitles = []struct {
 	pattern *regexp.Regexp
 }{
 	{nameColumn, regexp.MustCompile(`^` + affectedWord + `?(((package|pkg|module|component|artifact|crate|gem)s?|library|libraries)(names?)?|names?|purl)$`)},
-	{scopeColumn, regexp.MustCompile(`^(scope|namespace)$`)},
+	{scopeColumn, regexp.MustCompile(`^(package|pkg|npm)?(scope|namespace|group|org|organi[sz]ation)$`)},
 	{versionsColumn, regexp.MustCompile(`^` + affectedWord + `?(package|pkg)?versions?` + affectedWord + `?$`)},
 	{otherColumn, regexp.MustCompile(`^(first|last|latest|min|minimum)?(benign|clean|fix|fixed|good|latest|patched|safe|unaffected)(in)?versions?$`)},
 	{unclearColumn, regexp.MustCompile(`version`)},
@@ -62,6 +62,7 @@ var (
 	cellLineBreak = regexp.MustCompile(`<br\s*/?>`)
 	// ecosystemCell matches values such as "PyPI" and "npm package".
 	ecosystemCell = regexp.MustCompile(`^(\S+)( package| module)?$`)
+	npmScope      = regexp.MustCompile(`^@[\w.-]+/?$`)
 	imageCell     = regexp.MustCompile(`^(docker|oci|container)( image)?$|^image$`)
 )
 
@@ -189,13 +190,24 @@ func (h header) readName(cells []string) (string, error) {
 	for _, cell := range h.selectCells(cells, scopeColumn) {
 		switch scope := trimPunctuation(cell); {
 		case scope == "", strings.HasPrefix(name, "@"): // the name is whole
-		case strings.HasPrefix(scope, "@") && len(scope) <= maxEntryBytes:
-			name = scope + "/" + name
+		case npmScope.MatchString(scope) && len(scope) <= maxEntryBytes:
+			name = strings.TrimSuffix(scope, "/") + "/" + name
 		default:
-			return "", fmt.Errorf("%s may be the start of the name: put the whole name into one column, and remove the other", quoteStart(scope))
+			return "", newScopeError(scope)
+		}
+	}
+
+	// Under another title, @ctrl can be the scope or a user, and the name alone would find another package.
+	for _, cell := range h.selectCells(cells, otherColumn) {
+		if scope := trimPunctuation(cell); npmScope.MatchString(scope) && !strings.HasPrefix(name, "@") {
+			return "", newScopeError(scope)
 		}
 	}
 	return name, nil
+}
+
+func newScopeError(scope string) error {
+	return fmt.Errorf("%s may be the start of the name: put the whole name into one column, and remove the other", quoteStart(scope))
 }
 
 // readEcosystem returns the ecosystem that a row names. If it is unknown, the entry matches in all of them.

@@ -26,15 +26,19 @@ var tables = map[string][]string{
 	"package_name,package_versions,sources\nws,8.16.0,\"xz, aws-sdk\"\n":                           nil,
 	"package_name,package_type,versions\nws,npm,\"[8.16.0], [8.17.0]\"\n":                          {"ws"},
 	"artifact_type,name,affected_versions\npypi package,ws,8.17.0\nnpm package,aws-sdk,8.17.0\n":   {"aws-sdk"},
+	"Ecosystem,Package,Version\nmaven,log4j,2.14.1\nmaven,xz,5.6.0\n":                              {"org.apache.logging.log4j:log4j-core"},
+	"group,name,version\n@ctrl,tinycolor,4.1.1\n":                                                  {"@ctrl/tinycolor"},
+	"Org,Name,Version\n@ctrl/,tinycolor,4.1.1\n":                                                   {"@ctrl/tinycolor"},
+	"Package scope,Name,Version\n@ctrl,tinycolor,4.1.1\n":                                          {"@ctrl/tinycolor"},
 	"Type,Package,Version\nGo backdoor,ws,8.17.0\n":                                                {"ws"},
 	"Ecosystem,Namespace,Name,Version\nnpm,@ctrl,tinycolor,4.1.1\nnpm,,ws,8.17.0\n":                {"@ctrl/tinycolor", "ws"},
 	"Package,Version\nws,= 8.16.0 || = 8.17.0\n,\n# xz,5.6.0\naws-sdk,\n":                          {"ws", "aws-sdk"},
 	"Issue;Package;Upload time, UTC;Version\n#12;ws;\"one\ntwo\";8.17.0\n":                         {"ws"},
 	"Notes\tPackage\tID\tVersion\n\tws\t\t8.17.0\n":                                                {"ws"},
-	"Package,ID\nws,ADV-1001\n":                                                                 {"ws"},
-	"Package,Version\nws,8.17.0\nVersion,Name\n5.6.0,xz\n":                                      {"ws", "liblzma5"},
-	"| Name | Version |\n|-|-|\n| ws | 8.17.0 |\n\n| Version | Name |\n|-|-|\n| 5.6.0 | xz |\n": {"ws", "liblzma5"},
-	"name,1.0.0\npkg,2\ngem,*\ncomponent\nws,8.17.0\n":                                          {"ws"},
+	"Package,ID\nws,ADV-1001\n":                                                                    {"ws"},
+	"Package,Version\nws,8.17.0\nVersion,Name\n5.6.0,xz\n":                                         {"ws", "liblzma5"},
+	"| Name | Version |\n|-|-|\n| ws | 8.17.0 |\n\n| Version | Name |\n|-|-|\n| 5.6.0 | xz |\n":    {"ws", "liblzma5"},
+	"name,1.0.0\npkg,2\ngem,*\ncomponent\nws,8.17.0\n":                                             {"ws"},
 }
 
 // unclearTables maps a part of an error to the lists that cause it.
@@ -49,11 +53,11 @@ var unclearTables = map[string][]string{
 	"line 2: the row is not valid CSV":  {"Package,Version\nws,\"8.16.0\nxz,5.6.0"},
 	"each version": {
 		"Package,Version\nws,8.17.0 (yanked)", "Package,Version\nws,-", "Package,Version\nws,< 8.18", "Package,Version\nws,8.1 to 8.17",
-		"Package,Version\nws,\"[8.1,8.18]\"",
+		"Package,Version\nws,\"[8.1,8.18]\"", "Ecosystem,Package,Version\ndeb,xz-utils,5.6.0-5.6.1",
 	},
 	"but no rows":        {"ws@8.17.0\npkg, xz"},
 	"not one name":       {"Package,Version\n,8.17.0", "Package,Version\nws xz,8.17.0", "Package,Version\n\"ws, xz\",8.17.0"},
-	"start of the name":  {"Namespace,Name,Version\nctrl,tinycolor,4.1.1"},
+	"start of the name":  {"Namespace,Name,Version\nctrl,tinycolor,4.1.1", "Org,Name,Version\nctrl,tinycolor,4.1.1", "Owner,Name,Version\n@ctrl,tinycolor,4.1.1"},
 	"remove --installed": {"Type,Name,Version\ndocker image,shop/web,1.0", "Name,Version\nCVE-2026-1234,1.0"},
 }
 

@@ -130,7 +130,7 @@ func TestAListFindsExactlyItsNamesAndScopes(t *testing.T) {
 	for line, want := range map[string]string{
 		"@ctrl": "@ctrl/tinycolor", "@ctrl/": "@ctrl/tinycolor", "@ctrl/*": "@ctrl/tinycolor", "@ctrl 4.1.1": "@ctrl/tinycolor", "@ctrl/tinycolor-4.1.1": "@ctrl/tinycolor",
 		"version-4.1.1.tgz": "version",
-		"package-versions":  "package-versions", "package_name,version\ntinycolor,": "tinycolor", "tinycolor,4.1.1,2025-09-15": "tinycolor",
+		"package-versions":  "package-versions", "package_name,version\ntinycolor,": "tinycolor", "tinycolor,4.0.0,@4.1": "tinycolor",
 	} {
 		t.Run(line, func(t *testing.T) {
 			NewWithT(t).Expect(findInstalled(t, line+"\n", list)).To(ConsistOf(HaveField("Package", want)))
@@ -164,6 +164,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 		"with a comma":          {"xz@5.6.0 xz@5.6.1", "ws==1 xz==2", "List of malware\nws@8.17.0"},
 		"put @ before":          {"xz-5.6.0 and 5.6.1", "log4j-core-2.14.1.jar, 2.15.0", "ws,2025-09-08\n"},
 		"add a header":          {"ws,8.17.0,npm\n", "chalk,5.6.1,shai-hulud\n", "ws@8.1, xz\n", "package-json, all versions\nws", "| ws | 8.17.0 |\n"},
+		"another column":        {"next,15.0.0,9.8\n", "ws,8.16.0,8\n", "chalk,5.6.1,2025-09-15\n", "ws:8.16.0\t9.8\n", "ws@8.1, 2025-09-15\n"},
 		"one package":           {"ws 8.1 xz 5.6.0", "- ws 8.17.0 (yanked)\n"},
 		"words after a version": {"ws 8.1 and 8.17.0 (yanked)", "ws 8.1, 8.17.0 ADV-1001\n", "5.6.0 xz"},
 		"not a package":         {"xz[5.6.0]"},
