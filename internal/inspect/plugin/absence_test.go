@@ -105,7 +105,7 @@ func TestWithCentralTheFullReportsAreRead(t *testing.T) {
 
 	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("MEDIUM"), HaveSuffix(exitFound.Error())))
 	g.Expect(central.Requests()).To(Equal(1))
-	g.Expect(s.runSearch(t, "curl@8.0")).To(And(HavePrefix("curl@8.0 was not found"), Not(MatchRegexp("Warning|exit code"))))
+	g.Expect(s.runSearch(t, "zlib@8.0")).To(And(HavePrefix("zlib@8.0 was not found"), Not(MatchRegexp("Warning|exit code"))))
 	output, messages := s.run(t, "fix", "statefulset/app-0", "-n=team-a")
 	g.Expect(output).To(MatchRegexp(`zlib +1\.2 .* 1\.3`))
 	g.Expect(messages).To(BeEmpty())

@@ -70,10 +70,12 @@ func TestThePagesOfOneNamespaceUseTheAliasesOfOthers(t *testing.T) {
 func TestASearchForATitleIsIncomplete(t *testing.T) {
 	g, s := NewWithT(t), &storedResources{}
 	s.addVulnerableStatefulSet(t, xz)
-	g.Expect(s.runSearch(t, "log4shell")).To(And(
-		HavePrefix("log4shell cannot be ruled out"), ContainSubstring("is not an ID"), HaveSuffix(exitIncomplete.Error())))
+	for _, text := range []string{"log4shell", "log4shell@2.14", "chalk@5.6.1", "EUVD-2021-34768", "CNVD-2021-95914"} {
+		g.Expect(s.runSearch(t, text)).To(And(
+			HavePrefix(text+" cannot be ruled out"), ContainSubstring("is not an ID"), HaveSuffix(exitIncomplete.Error())))
+	}
 
-	for _, text := range []string{"lzma 9.9", "log4j@2.14", "CVE-2020-0001 log4shell"} {
+	for _, text := range []string{"lzma 9.9", "liblzma5@9.9", "CVE-2020-0001 log4shell"} {
 		g.Expect(s.runSearch(t, text)).To(And(ContainSubstring("was not found"), Not(ContainSubstring("error"))), text)
 	}
 }

@@ -89,8 +89,8 @@ The command warns, and sets "complete" to false in JSON, if affected workloads
 may be missing from the result. The causes are:
 
 - There is nothing to search, or the ID may be reported under another name.
-- Nothing matches, and a word is neither an ID nor a name in the reports. For a
-  package without vulnerabilities, give its version or use --installed.
+- Nothing matches, and a word is neither a well-known ID nor a name in the
+  reports. For a package without vulnerabilities, use --installed.
 - The scanner is RHACS, and ROX_ENDPOINT and ROX_API_TOKEN are not set.
 - A container is not scanned, except in a platform namespace that the coverage
   command skips.

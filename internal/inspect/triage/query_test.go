@@ -55,7 +55,9 @@ func TestAnAdvisoryHasAllItsIDsButOnlyOneCVE(t *testing.T) {
 func TestOnlyAWordThatCanMeanAnythingMustBeKnown(t *testing.T) {
 	for text, want := range map[string][]string{
 		"Log4Shell": {"log4shell"}, "log4j 2.14, shop": {"log4j", "shop"}, xz + ",backdoor": {"backdoor"}, "MAL-2025-46969": {"mal-2025-46969"},
-		xz + " backdoor": nil, "Backdoor(" + xz + ")": nil, "CVE-2024": nil, "ALAS2-2024-2612": nil, "xz@5.6.0": nil, "pkg:npm/ws": nil,
+		xz + " backdoor": nil, "Backdoor(" + xz + ")": nil, "CVE-2024": nil,
+		"chalk@5.6.1": {"chalk"}, "@ctrl/tinycolor@4.1.1": {"@ctrl/tinycolor"}, "log4j-core-2.14.1.jar": {"log4j-core"}, "pkg:npm/ws": {"pkg:npm/ws"},
+		"ALAS2-2024-2612": {"alas2-2024-2612"}, "EUVD-2021-34768": {"euvd-2021-34768"}, "CV-2021-44228": {"cv-2021-44228"},
 	} {
 		NewWithT(t).Expect(ParseQuery(text).WithIDsAlone().ListNames()).To(Equal(want), text)
 	}

@@ -312,6 +312,17 @@ func TestAFormerIDLeadsToTheCurrentOne(t *testing.T) {
 	NewWithT(t).Expect(ParseQuery(xz).WithAliases(aliases).matchesID(former)).To(BeTrue())
 }
 
+func TestAVendorsIDIsKnownIfAReportOrARecordedFixHasIt(t *testing.T) {
+	const fixed, reported, unknown = "alas2-2024-2612", "elsa-2024-1234", "euvd-2021-34768"
+	s := NewSearch()
+	fill(s, []any{newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1", "ELSA-2024-1234")})
+	f := newFinding("api", "HIGH", scanned(-40, high("ALAS2-2024-2612"), high(xz)), scanned(-35, high(xz)))
+	runSearch(t, ParseQuery(fixed), s, []candorv1alpha1.Finding{f})
+
+	everywhere := func(string, string) bool { return true }
+	NewWithT(t).Expect(s.SelectUnknown([]string{fixed, reported, unknown}, everywhere)).To(ConsistOf(unknown))
+}
+
 func TestAnInjectedContainerIsNotBlamedOnARollout(t *testing.T) {
 	_, warnings := search(t, xz, newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1"),
 		withSidecar(newPod("web-1-a", "ReplicaSet/web-1", "a")))

@@ -6,7 +6,6 @@ package triage
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,17 +16,13 @@ import (
 // A search without a match proves something only if its text means what the user thinks. A title such as Log4Shell and a mistyped name
 // match nothing either, so each word must be an ID, a version, or a name that the searched reports or Findings have.
 
-// vendorID matches the normalized IDs of the advisories for which Candor has no address, such as ALAS2-2024-2612.
-var vendorID = regexp.MustCompile(`^[A-Z][A-Z\d-]*-\d{4,}[-:][A-Z\d:-]+$`)
-
-// IsAdvisoryID reports whether a text has the form of an ID that scanners report.
+// IsAdvisoryID reports whether a text is an ID from a well-known database. Any other ID, such as EUVD-2021-34768, is like a name: the
+// scanner may never use it.
 func IsAdvisoryID(text string) bool {
-	id := findings.NormalizeID(text)
-	isOfVendor := vendorID.MatchString(id) && !meantAsCVE.MatchString(id) && !malwareID.MatchString(strings.ToLower(id))
-	return isOfVendor || findings.AdvisoryURL(id) != ""
+	return findings.AdvisoryURL(findings.NormalizeID(text)) != ""
 }
 
-// ListNames returns the words that may or may not name something. It omits IDs, versions, and packages with a version or a type.
+// ListNames returns the words that may or may not name something. It omits IDs and versions, also the version of a package.
 func (q Query) ListNames() []string {
 	var names []string
 	for _, t := range q.terms {
@@ -37,12 +32,16 @@ func (q Query) ListNames() []string {
 
 		for _, w := range t.words {
 			typed := w.spellings[0]
-			hasVersion := w.asPackage.Version != "" && strings.ContainsAny(typed, "@.") // the number at the end of an ID is none
-			isPackage := hasVersion || w.asPackage.Type != ""
 			isID := IsAdvisoryID(typed) || startOfCVE.MatchString(findings.NormalizeID(typed))
-			if !isPackage && !isID && !versionWord.MatchString(typed) {
-				names = AddName(names, typed)
+			if isID || versionWord.MatchString(typed) {
+				continue
 			}
+
+			hasVersion := w.asPackage.Version != "" && strings.ContainsAny(typed, "@.") // the number at the end of an ID is none
+			if hasVersion {
+				typed = w.asPackage.Name
+			}
+			names = AddName(names, typed)
 		}
 	}
 	return names
@@ -67,11 +66,17 @@ func (s *Search) isKnown(name Query, includes func(namespace, workload string) b
 		}
 	}
 
-	// An ended Finding still names a package that was fixed.
+	// An ended Finding still names a package that was fixed, and a history names a vendor's ID.
 	for i := range s.index.allFindings {
 		f := &s.index.allFindings[i]
 		id, evidence := findings.IdentityOf(f), cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{})
-		if includes(id.Namespace, id.Kind+"/"+id.Name) && isIn(id, evidence.Artifact, findings.StoredEntries(evidence.Top)) {
+		if !includes(id.Namespace, id.Kind+"/"+id.Name) {
+			continue
+		}
+		if isIn(id, evidence.Artifact, findings.StoredEntries(evidence.Top)) {
+			return true
+		}
+		if fixed, _ := name.AddHistory(nil, s.index.allFindings[i:i+1]); len(fixed) > 0 {
 			return true
 		}
 	}
@@ -80,6 +85,6 @@ func (s *Search) isKnown(name Query, includes func(namespace, workload string) b
 
 // DescribeUnknownName returns the reason why a search for a name from SelectUnknown proves nothing.
 func DescribeUnknownName(name string) string {
-	return fmt.Sprintf("%s is not an ID, and the reports name no such package, image or workload. "+
-		"Search for the advisory's ID, or for its package with a version, as in xz@5.6.0.", quoteStart(name))
+	return fmt.Sprintf("%s is not an ID that Candor knows, and the reports name no such package, image or workload. "+
+		"Search for the advisory's CVE ID, or for its package with kubectl candor cve --installed.", quoteStart(name))
 }

@@ -105,17 +105,18 @@ func TestAnIDWithOtherWordsFindsExactlyTheContainersOfTheID(t *testing.T) {
 
 func TestATitleIsNoAllClear(t *testing.T) {
 	v := visit(newScannedSite(t))
-	for _, text := range []string{"log4shell", "log4shell shop", "log4j 9.9, log4shell"} {
+	for _, text := range []string{"log4shell", "log4shell shop", "log4j 9.9, log4shell", "log4shell@2.14"} {
 		page := v.open("search?q=" + url.QueryEscape(text))
 		v.Expect(page.text()).To(And(ContainSubstring(`"log4shell" is not an ID`), ContainSubstring("cannot be ruled out")), text)
 		v.Expect(page.find(".complete")).To(BeEmpty())
 	}
-	for _, text := range []string{"log4j 9.9", "left-pad@1.0.0", "CVE-2021-99999", "ALAS2-2024-2612"} {
+	for _, text := range []string{"log4j 9.9", "log4j-core@9.9", "CVE-2021-99999"} {
 		v.Expect(v.open("search?q="+url.QueryEscape(text)).text()).To(ContainSubstring("has a vulnerability for"), text)
 	}
 
 	for _, path := range []string{"vulnerability", "report.html", "vulnerabilities.csv"} {
 		v.Expect(serve(v.pages, path+"?id=log4shell", today)).To(And(HavePrefix("400"), ContainSubstring("must be one ID")), path)
+		v.Expect(serve(v.pages, path+"?id=EUVD-2021-34768", today)).To(HavePrefix("400"), path)
 		v.Expect(serve(v.pages, path+"?id=CVE-2021-99999", today)).To(HavePrefix("200"), path)
 	}
 }
