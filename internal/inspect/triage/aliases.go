@@ -41,6 +41,19 @@ func (a Aliases) Of(id string) []string {
 	return aliases
 }
 
+// ListIDs returns an ID together with its aliases, and starts with one for which it returns the same IDs. That is the advisory's CVE ID,
+// unless it has none or several.
+func (a Aliases) ListIDs(id string) []string {
+	ids := append([]string{id}, a.Of(id)...)
+	isAnyCVE := func(id string) bool { return isCVE(findings.NormalizeID(id)) }
+
+	i := slices.IndexFunc(ids, isAnyCVE)
+	if i > 0 && !slices.ContainsFunc(ids[i+1:], isAnyCVE) {
+		ids[0], ids[i] = ids[i], ids[0]
+	}
+	return ids
+}
+
 // ContainsID reports whether a list has any spelling of an ID.
 func ContainsID(ids []string, id string) bool {
 	return slices.ContainsFunc(ids, func(listed string) bool { return findings.SameID(listed, id) })

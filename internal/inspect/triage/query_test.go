@@ -52,6 +52,14 @@ func TestAnAdvisoryHasAllItsIDsButOnlyOneCVE(t *testing.T) {
 	}
 }
 
+func TestTheFirstIDOfAnAdvisoryStandsForAllOfThem(t *testing.T) {
+	aliases := Aliases{{ID: "CVE-1", FormerID: "GHSA-a"}: {}, {ID: "CVE-1", FormerID: "GO-b"}: {}, {ID: "CVE-2", FormerID: "GO-b"}: {}}
+	for id, first := range map[string]string{"CVE-1": "CVE-1", "CVE-2": "CVE-2", "GHSA-a": "CVE-1", "GO-b": "GO-b", "GO-c": "GO-c"} {
+		NewWithT(t).Expect(aliases.ListIDs(id)).To(ConsistOf(aliases.ListIDs(first)), id)
+		NewWithT(t).Expect(aliases.ListIDs(id)[0]).To(Equal(first), id)
+	}
+}
+
 func TestOnlyAWordThatCanMeanAnythingMustBeKnown(t *testing.T) {
 	for text, want := range map[string][]string{
 		"Log4Shell": {"log4shell"}, "log4j 2.14, shop": {"log4j", "shop"}, xz + ",backdoor": {"backdoor"}, "MAL-2025-46969": {"mal-2025-46969"},
