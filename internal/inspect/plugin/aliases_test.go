@@ -43,6 +43,19 @@ func TestASearchUsesTheAliasesOfOtherNamespaces(t *testing.T) {
 	}
 }
 
+func TestASearchForACVEReadsNoOtherNamespaceIfItsOwnHasOnlyCVEs(t *testing.T) {
+	for reported, want := range map[string][]string{"CVE-2020-0001": nil, "GHSA-2222-3333-4444": {formerXZ}} {
+		g, s := NewWithT(t), &storedResources{}
+		s.addVulnerableStatefulSet(t, reported)
+		s.addRename()
+
+		q, sources := triage.ParseQuery(xz), []*source{s.source("team-a")}
+		parts, _, err := newSearchQuestion(q, readOtherAliases(t.Context(), sources, q), nil).askAll(t.Context(), sources)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(parts[0].aliases.Of(xz)).To(Equal(want), reported)
+	}
+}
+
 func TestASearchUsesTheAliasesOfOtherClusters(t *testing.T) {
 	g, eu, us := NewWithT(t), &storedResources{}, &storedResources{}
 	eu.addRename()

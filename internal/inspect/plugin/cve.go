@@ -49,8 +49,9 @@ that a workload runs, the command also searches the workload's Finding.
 - Several arguments, or terms with commas between them, are alternatives. The
   words next to a whole ID are ignored, as are those of a sentence or a title
   with an ID, and a notice says so.
-- An ID also finds its advisory's other IDs, such as a GHSA ID, if a Finding in
-  any namespace that you can list has recorded the rename.
+- An ID also finds its advisory's other IDs, such as a GHSA ID, if a Finding has
+  recorded the rename. The command reads the renames in all namespaces if you
+  can list Findings cluster-wide, and otherwise in the selected namespaces.
 - You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
   deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
 - The search does not find titles such as Log4Shell, or a CVE that the scanner
@@ -213,18 +214,17 @@ func (r *searchResult) listIDs() []string {
 func newSearchQuestion(q triage.Query, other otherAliases, printResults func([]searchResult, *grounds) error) question[searchResult] {
 	return question[searchResult]{
 		topics: []load.Topic{load.TopicReports}, needsEnded: true, needsWorkloads: true, print: printResults,
-		keep: func(s *load.Snapshot) entryFilter { return keepAlso(q.WithAliases(other.with(s.Findings)).Keep()) },
-		ask: func(ctx context.Context, c *cluster) (searchResult, error) {
-			c.warnings = append(c.warnings, other.gaps[c.name]...)
-			aliases := other.with(c.Findings)
-			r, err := search(ctx, c, q.WithAliases(aliases))
-			r.aliases = aliases
-			return r, err
+		keep: func(s *load.Snapshot) entryFilter {
+			if other.isDeferred { // any entry can turn out to have an alias
+				return nil
+			}
+			return keepAlso(q.WithAliases(other.with(s.Findings)).Keep())
 		},
+		ask: func(ctx context.Context, c *cluster) (searchResult, error) { return search(ctx, c, q, other) },
 	}
 }
 
-func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, error) {
+func search(ctx context.Context, c *cluster, q triage.Query, other otherAliases) (searchResult, error) {
 	s, owners := c.reports.Planner.Search, c.reports.Owners
 	if err := checkSearchable(c); err != nil {
 		return searchResult{}, err
@@ -232,6 +232,12 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	if err := s.Prepare(ctx, c.Findings, c.Time); err != nil {
 		return searchResult{}, err
 	}
+
+	other = other.completeFor(ctx, c)
+	c.warnings = append(c.warnings, other.gaps[c.name]...)
+	aliases := other.with(c.Findings)
+	q = q.WithAliases(aliases)
+
 	includes := func(namespace, workload string) bool { return owners.Of(namespace, workload).MayBe(owners.Selected) }
 	found := s.Run(q, includes)
 	c.warnings = append(c.warnings, found.Warnings...)
@@ -239,7 +245,7 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	fixed, historyGaps := q.AddHistory(found.Occurrences, c.Findings)
 	r := searchResult{
 		items: found.Occurrences, fixed: fixed, historyGaps: triage.InCluster(c.name, historyGaps),
-		advisories: map[string]triage.Advisory{}, searched: found.Searched,
+		advisories: map[string]triage.Advisory{}, searched: found.Searched, aliases: aliases,
 	}
 	if len(r.items) == 0 {
 		r.unknownNames = s.SelectUnknown(q.ListNames(), includes)

@@ -4,10 +4,12 @@
 package triage
 
 import (
+	"cmp"
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // Aliases holds the pairs of IDs that Findings have recorded for one advisory, such as a GHSA ID and the CVE ID that replaced it. The
@@ -57,4 +59,33 @@ func (a Aliases) ListIDs(id string) []string {
 // ContainsID reports whether a list has any spelling of an ID.
 func ContainsID(ids []string, id string) bool {
 	return slices.ContainsFunc(ids, func(listed string) bool { return findings.SameID(listed, id) })
+}
+
+// HasOnlyCVEs reports whether every vulnerability in the reports and the Findings has a CVE ID. A search for a CVE then needs no aliases,
+// because one CVE never replaces another. It requires Prepare, and a Search without Keep.
+func (s *Search) HasOnlyCVEs() bool {
+	isOther := func(e findings.Entry) bool { return isVulnerability(e) && !isCVE(e.ID) }
+	for i := range s.index.reported {
+		for _, image := range s.index.reported[i].images {
+			if slices.ContainsFunc(image.entries, isOther) {
+				return false
+			}
+		}
+	}
+
+	for i := range s.index.allFindings {
+		f := &s.index.allFindings[i]
+		if slices.ContainsFunc(findings.StoredEntries(cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top), isOther) {
+			return false
+		}
+		if f.Spec.History == nil || !CanHaveCVEs(f) {
+			continue
+		}
+		for item := range history.Items(slices.Concat(f.Spec.History.Open, f.Spec.History.Closed)) {
+			if !isCVE(item.ID) {
+				return false
+			}
+		}
+	}
+	return true
 }

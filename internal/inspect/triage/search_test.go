@@ -323,6 +323,17 @@ func TestAVendorsIDIsKnownIfAReportOrARecordedFixHasIt(t *testing.T) {
 	NewWithT(t).Expect(s.SelectUnknown([]string{fixed, reported, unknown}, everywhere)).To(ConsistOf(unknown))
 }
 
+func TestAnyIDInAReportOrAHistoryCanBeTheAliasOfACVE(t *testing.T) {
+	const former = "GHSA-rxwq-x6h5-x525"
+	for ids, want := range map[[2]string]bool{{xz, xz}: true, {former, xz}: false, {xz, former}: false} {
+		s := NewSearch()
+		fill(s, []any{newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1", ids[0])})
+		f := newFinding("api", "HIGH", scanned(-40, high(ids[1])), scanned(-35, high("CVE-2025-70002")))
+		runSearch(t, ParseQuery(xz), s, []candorv1alpha1.Finding{f})
+		NewWithT(t).Expect(s.HasOnlyCVEs()).To(Equal(want), "%v", ids)
+	}
+}
+
 func TestAnInjectedContainerIsNotBlamedOnARollout(t *testing.T) {
 	_, warnings := search(t, xz, newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1"),
 		withSidecar(newPod("web-1-a", "ReplicaSet/web-1", "a")))
