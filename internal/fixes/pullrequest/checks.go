@@ -34,7 +34,7 @@ func isAboutChecks(caveat candorv1alpha1.Caveat) bool {
 
 func (f Facts) mustReadChecks() bool {
 	isKnown := IsSettled(f.Record) && f.Record.Checks.Commit == f.Pull.Commit && isAboutChecks(f.Record.Caveat)
-	isIdle := f.Base.IsIdle && isKnown && !f.IsWoken
+	isIdle := f.Base.IsIdle && isKnown && !f.IsWoken && !f.HasPassedSearchTime() // a check can run again for the same commit
 	return !f.HasReadChecks && !isIdle && f.Pull.Commit != ""
 }
 

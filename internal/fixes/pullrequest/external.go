@@ -39,8 +39,8 @@ func (f Facts) isSearchDue() bool {
 	return isDaily || f.IsWoken
 }
 
-// hasPassedSearchTime reports whether this is the first of the regular checks in one of the day's idleSearchIntervals.
-func (f Facts) hasPassedSearchTime() bool {
+// HasPassedSearchTime reports whether this is the first of the regular checks in one of the day's idleSearchIntervals.
+func (f Facts) HasPassedSearchTime() bool {
 	previous := f.Record.NextCheckTime.Add(-f.interval(Condition(f.Update).Reason))
 	return !previous.Truncate(idleSearchInterval).Equal(f.Now.Truncate(idleSearchInterval))
 }
@@ -64,7 +64,7 @@ func (f Facts) mustTrackOthers() bool {
 		return !f.HasTrackedOthers && len(f.Record.Others) > 0 // an obsolete image follows those that it knows
 	}
 	hasNews := !f.Base.IsIdle || f.hasNewState()
-	isScheduled := f.isSearchDue() || f.hasPassedSearchTime() || f.proposal() == nil
+	isScheduled := f.isSearchDue() || f.HasPassedSearchTime() || f.proposal() == nil
 	return f.mayBeOpen() || f.hasOthers() || hasNews || isScheduled
 }
 

@@ -96,3 +96,15 @@ func TestAFailedCheckStaysFailedWhileItRunsAgain(t *testing.T) {
 		f.Expect(isReady).To(Equal(result == "success"), result)
 	}
 }
+
+func TestALateFailureOfTheSameCommitIsNoticed(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.setCheck("success")
+	f.expect(u, day, "PullRequestOpen")
+	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
+
+	f.setCheck("failure")
+	f.expect(u, 6*time.Hour, "PullRequestOpen")
+	f.Expect(u.Status.PullRequest.Caveat).To(Equal(candorv1alpha1.CaveatChecksFailed))
+}
