@@ -88,12 +88,15 @@ func WatchedTags(r Record) []string {
 	return tags[max(len(tags)-maxWatched, 0):]
 }
 
-// HasReopened reports whether Candor's pull request for one of the WatchedTags is among the open ones.
-func HasReopened(r Record, open []*forge.PullRequest) bool {
+// MayHaveReopened reports whether Candor's pull request for one of the WatchedTags is among the open ones. The list has only the latest
+// of those, so the result is also true once in each idleSearchInterval.
+func MayHaveReopened(f Facts, open []*forge.PullRequest) bool {
+	r := f.Record
 	for _, tag := range WatchedTags(r) {
 		url := imageupdate.FindDecline(&r, tag).URL
 		isReopened := func(pull *forge.PullRequest) bool { return URL(pull) == url && FindOther(r.Others, pull.Number) == nil }
-		if url != "" && slices.ContainsFunc(open, isReopened) {
+		isListed := url != "" && slices.ContainsFunc(open, isReopened)
+		if isListed || f.HasPassedSearchTime() {
 			return true
 		}
 	}

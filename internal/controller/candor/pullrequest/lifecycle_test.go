@@ -188,7 +188,7 @@ func TestTheChecksOfAnEndedPullRequestSlowDownAndEnd(t *testing.T) {
 	for range 24 {
 		f.expect(u, day/24, "PullRequestDeclined")
 	}
-	f.Expect(f.git.Requests()).To(Equal(requests + 2))
+	f.Expect(f.git.Requests()).To(Equal(requests+3), "one check reads the branch, the list and the pull request")
 
 	f.judge(u, better("1.0.6", 0), better("1.0.5", 0))
 	f.expect(u, 0, "PullRequestOpen")
