@@ -15,11 +15,14 @@ import (
 
 // GitHub allows 80 requests that create content in a minute, and 500 in an hour. A pull request takes five with its labels, and comments
 // need room too. One release counts once against the budgets, so those do not spread a sidecar that hundreds of teams run.
-const (
-	maxPerMinute = 12
-	// Only the fixes for exploited vulnerabilities can use the difference between these two.
-	maxRoutinePerHour, maxPerHour = 60, 90
-)
+const maxPerMinute = 12
+
+// maxPerHour counts the pull requests of all priorities, so each priority has room that the lower ones cannot use up.
+var maxPerHour = map[imageupdate.Priority]int{
+	imageupdate.PriorityRoutine:    60,
+	imageupdate.PriorityExploited:  75,
+	imageupdate.PriorityNewExploit: 90,
+}
 
 // isPaced reports whether the server of the settings limits the creation of content.
 func isPaced(settings *imageupdate.Settings) bool {
@@ -29,11 +32,7 @@ func isPaced(settings *imageupdate.Settings) bool {
 
 // paceRoom returns how many pull requests of a priority can open now. It is not positive if none can.
 func paceRoom(attempts []candorv1alpha1.PullRequestAttempt, priority imageupdate.Priority, now time.Time) int {
-	inMinute, inHour := maxPerMinute, maxPerHour
-	if priority == imageupdate.PriorityRoutine {
-		inHour = maxRoutinePerHour
-	}
-
+	inMinute, inHour := maxPerMinute, maxPerHour[priority]
 	for _, a := range attempts {
 		switch age := now.Sub(a.Time.Time); {
 		case age < 0: // a fast clock has stored it, and only the next attempt corrects it

@@ -106,9 +106,9 @@ func TestThePaceStaysWithinGitHubsLimitsAndLeavesRoomForExploits(t *testing.T) {
 	}
 
 	g.Expect(fill(imageupdate.PriorityRoutine)).To(Equal(60))
-	g.Expect(fill(imageupdate.PriorityExploited)).To(Equal(30))
-	g.Expect(fill(imageupdate.PriorityNewExploit)).To(BeZero())
+	g.Expect(fill(imageupdate.PriorityExploited)).To(Equal(15))
+	g.Expect(fill(imageupdate.PriorityNewExploit)).To(Equal(15))
 	g.Expect(len(attempts) * requestsPerPullRequest).To(BeNumerically("<", perHour))
-	g.Expect(paceRoom(attempts, imageupdate.PriorityExploited, now)).To(Equal(maxPerMinute), "an hour has passed")
+	g.Expect(paceRoom(attempts, imageupdate.PriorityNewExploit, now)).To(Equal(maxPerMinute), "an hour has passed")
 	g.Expect(paceRoom(attempts, imageupdate.PriorityRoutine, now.AddDate(-1, 0, 0))).To(Equal(maxPerMinute), "the clock was fast")
 }
