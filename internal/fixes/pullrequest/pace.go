@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -24,10 +25,24 @@ var maxPerHour = map[imageupdate.Priority]int{
 	imageupdate.PriorityNewExploit: 90,
 }
 
-// isPaced reports whether the server of the settings limits the creation of content.
-func isPaced(settings *imageupdate.Settings) bool {
+// findPacedHost returns the host of the settings' server if that limits the creation of content. Otherwise, the result is empty.
+func findPacedHost(settings *imageupdate.Settings) string {
 	server := GitServer(settings)
-	return server != nil && cmp.Or(server.Provider, candorv1alpha1.GitProviderGitHub) == candorv1alpha1.GitProviderGitHub
+	if server == nil || cmp.Or(server.Provider, candorv1alpha1.GitProviderGitHub) != candorv1alpha1.GitProviderGitHub {
+		return ""
+	}
+
+	address, err := parseEntry(cmp.Or(server.Host, "github.com"))
+	if err != nil {
+		return ""
+	}
+	return strings.TrimPrefix(strings.ToLower(address.Host), "api.")
+}
+
+// sharesPace reports whether the pull requests of a namespace count against the pace of a host. GitHub's limits are for an account, and
+// different Secrets can belong to one, so credentials do not matter. A namespace without settings may have used the host.
+func sharesPace(settings *imageupdate.Settings, host string) bool {
+	return settings == nil || GitServer(settings) == nil || findPacedHost(settings) == host
 }
 
 // paceRoom returns how many pull requests of a priority can open now. It is not positive if none can.
@@ -46,10 +61,37 @@ func paceRoom(attempts []candorv1alpha1.PullRequestAttempt, priority imageupdate
 	return min(inMinute, inHour)
 }
 
+// recentAttempt is an attempt of the last hour, with the settings of its namespace.
+type recentAttempt struct {
+	candorv1alpha1.PullRequestAttempt
+	settings *imageupdate.Settings
+}
+
+func (q Queue) listRecentAttempts() []recentAttempt {
+	var recent []recentAttempt
+	for _, a := range q.Operating.Status.PullRequestAttempts {
+		if q.Now.Sub(a.Time.Time) < time.Hour {
+			recent = append(recent, recentAttempt{a, q.SettingsFor(a.Namespace)})
+		}
+	}
+	return recent
+}
+
 // exceedsPace reports whether the recent pull requests, and the more urgent ones that wait only for the pace, leave u no room.
-func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, placeHash string) bool {
+func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
+	host := findPacedHost(settings)
+	if host == "" {
+		return false
+	}
+
+	var attempts []candorv1alpha1.PullRequestAttempt
+	for _, a := range q.recentAttempts() {
+		if sharesPace(a.settings, host) {
+			attempts = append(attempts, a.PullRequestAttempt)
+		}
+	}
 	own := q.claimOfProposal(u)
-	room := paceRoom(q.Operating.Status.PullRequestAttempts, own.priority, q.Now)
+	room := paceRoom(attempts, own.priority, q.Now)
 
 	places := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	for _, other := range q.listAhead(own) {
@@ -59,7 +101,7 @@ func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, placeHash strin
 
 		record := recordOf(other.update)
 		isNext := record.Wait != nil && record.Wait.Reason == candorv1alpha1.WaitPace && q.isWaiting(other.update)
-		if isNext && !isSame(other.update, u) && !places.Has(record.PlaceHash) {
+		if isNext && !isSame(other.update, u) && !places.Has(record.PlaceHash) && sharesPace(other.settings(), host) {
 			places.Insert(record.PlaceHash)
 			room--
 		}

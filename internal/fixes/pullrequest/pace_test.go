@@ -89,6 +89,30 @@ func TestOnlyGitHubIsPaced(t *testing.T) {
 	}
 }
 
+func TestOnlyThePullRequestsOnTheSameServerCountAgainstThePace(t *testing.T) {
+	for name, c := range map[string]struct {
+		server *candorv1alpha1.GitOpsRepo
+		counts bool
+	}{
+		"the same address":  {&candorv1alpha1.GitOpsRepo{Host: "https://GitHub.com/"}, true},
+		"another Secret":    {&candorv1alpha1.GitOpsRepo{SecretRef: candorv1alpha1.SecretReference{Name: "other"}}, true},
+		"an unknown server": {nil, true},
+		"GitHub Enterprise": {&candorv1alpha1.GitOpsRepo{Host: "https://git.example.com"}, false},
+		"GitLab":            {&candorv1alpha1.GitOpsRepo{Provider: "gitlab"}, false},
+	} {
+		g, b := NewWithT(t), newBurst(2*maxPerMinute+1, "")
+		for i := range 2 * maxPerMinute { // half of them open, and the others wait
+			b.check(g, i)
+		}
+
+		last := &b.Updates[2*maxPerMinute]
+		b.SettingsFor = func(string) *imageupdate.Settings {
+			return &imageupdate.Settings{Mode: candorv1alpha1.FixModePullRequest, GitOpsRepo: c.server}
+		}
+		g.Expect(b.Sort().exceedsPace(last, b.settings, last.Namespace)).To(Equal(c.counts), name)
+	}
+}
+
 func TestThePaceStaysWithinGitHubsLimitsAndLeavesRoomForExploits(t *testing.T) {
 	const requestsPerPullRequest, perMinute, perHour = 5, 80, 500
 	g, now := NewWithT(t), time.Unix(1e9, 0)

@@ -20,6 +20,8 @@ type SortedQueue struct {
 
 	// positions lists the most urgent claim first. Many checks need only the holders, so it sorts on its first call.
 	positions func() []position
+	// recentAttempts reads the settings only once for all proposals that wait for the pace.
+	recentAttempts func() []recentAttempt
 	// open has the number of open pull requests in each namespace. holders and holdersByPlace have their ImageUpdates.
 	open           map[string]int32
 	holders        sets.Set[types.NamespacedName]
@@ -37,7 +39,7 @@ type position struct {
 func (q Queue) Sort() *SortedQueue {
 	s := &SortedQueue{
 		Queue: q, open: map[string]int32{}, holders: sets.New[types.NamespacedName](), holdersByPlace: map[string][]*candorv1alpha1.ImageUpdate{},
-		positions: sync.OnceValue(q.sortPositions),
+		positions: sync.OnceValue(q.sortPositions), recentAttempts: sync.OnceValue(q.listRecentAttempts),
 	}
 	for i := range q.Updates {
 		u := &q.Updates[i]
@@ -102,7 +104,7 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 			Reason:  candorv1alpha1.WaitScan,
 			Message: "The pull request opens once another scan has confirmed the proposal. The Ready condition has the state of that scan.",
 		}
-	case isPaced(settings) && FindReservation(q.Operating, u, q.Now) == nil && q.exceedsPace(u, placeHash):
+	case FindReservation(q.Operating, u, q.Now) == nil && q.exceedsPace(u, settings, placeHash):
 		return &Wait{
 			Reason:  candorv1alpha1.WaitPace,
 			Message: "Many pull requests are due at once, so Candor spreads them to stay within GitHub's rate limits. The most urgent ones open first.",
