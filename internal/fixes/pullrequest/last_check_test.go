@@ -53,3 +53,35 @@ func TestOnlyACheckWithNewsIsWorthStoring(t *testing.T) {
 		NewWithT(t).Expect(IsWorthStoring(stored, next, now, poll)).To(Equal(c.want), name)
 	}
 }
+
+func TestARestartKeepsTheRhythmOfRoutineChecks(t *testing.T) {
+	const poll = 15 * time.Minute
+	stored := time.Date(2026, time.March, 1, 12, 20, 0, 0, time.UTC)
+	type update = candorv1alpha1.ImageUpdate
+
+	for name, c := range map[string]struct {
+		// start and want are times after the stored one.
+		start, want time.Duration
+		change      func(*update)
+	}{
+		"not due yet":            {start: -time.Minute},
+		"due at the start":       {},
+		"between two checks":     {start: time.Hour + time.Minute, want: time.Hour + poll},
+		"right after a check":    {start: time.Hour, want: time.Hour + poll},
+		"before the next search": {start: 5*time.Hour + 35*time.Minute, want: 5*time.Hour + 45*time.Minute},
+		"after a missed search":  {start: 5*time.Hour + 50*time.Minute},
+		"a provisional result":   {start: time.Hour, change: func(u *update) { u.Status.PullRequest.BaseCommit = "" }},
+		"a place in a queue":     {start: time.Hour, change: func(u *update) { u.Status.PullRequest.Wait = &candorv1alpha1.PullRequestWait{} }},
+		"a retry after a failure": {start: time.Hour, change: func(u *update) {
+			u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionPullRequest, Reason: candorv1alpha1.ReasonGitRateLimited}}
+		}},
+	} {
+		u := &update{}
+		u.Status.PullRequest = &Record{BaseCommit: "a", NextCheckTime: metav1.NewTime(stored)}
+		if c.change != nil {
+			c.change(u)
+		}
+
+		NewWithT(t).Expect(ResumeSchedule(u, stored.Add(c.start), poll).Sub(stored)).To(Equal(c.want), name)
+	}
+}

@@ -223,10 +223,12 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 		m.pass(ctx, 2*poll, 5*time.Minute)
 	})
 
-	restarted := m.measure("Half hour with a restart", func() {
+	m.pass(ctx, 5*time.Minute, 5*time.Minute) // the restart falls between two checks
+	restarted := m.measure("Restart", func() {
 		restart(ctx, nil)
-		m.pass(ctx, 2*poll, 5*time.Minute)
+		running.Settle(ctx)
 	})
+	resumed := m.measure("Half hour after the restart", func() { m.pass(ctx, 2*poll, 5*time.Minute) })
 
 	rescanned := m.measure("Half hour with an unchanged rescan", func() {
 		for _, t := range m.productions {
@@ -244,7 +246,11 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	Expect(unrelated.statusWrites).To(Equal(round.statusWrites))
 	Expect(overlay.rendered).To(And(BeNumerically(">", 0), BeNumerically("<=", 2+ownImages)), "one pull request tries each tag of its overlay")
 
-	for _, e := range []expense{restarted, rescanned} {
+	Expect(restarted.git).To(BeNumerically("<=", 1), "only the policy's access is tested")
+	Expect(restarted.lists+restarted.rendered+restarted.statusWrites).To(BeZero(), "no check is due")
+	Expect(resumed.lists-round.lists).To(BeNumerically("<=", 2), "the outcomes of other clusters are listed once for all teams")
+
+	for _, e := range []expense{resumed, rescanned} {
 		Expect(e.rendered + e.gitWrites).To(BeZero())
 		Expect(e.statusWrites).To(BeNumerically("<=", round.statusWrites))
 	}

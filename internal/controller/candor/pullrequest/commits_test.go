@@ -192,7 +192,7 @@ func TestAReopeningIsNoticedWithoutACommit(t *testing.T) {
 func TestAChangedOriginWakesItsCheck(t *testing.T) {
 	f := newClusterFixture(t)
 	f.running = f.newReconciler()
-	f.Expect(f.running.keepRequests(f.ctx, ignoredRequests{})).To(Succeed())
+	f.Expect(f.running.start(f.ctx, ignoredRequests{})).To(Succeed())
 	u := f.deploy("east", "apps/east")
 	f.edit(u, func() { u.UID = types.UID("east") })
 	f.expect(u, 0, "PullRequestOpen")

@@ -81,6 +81,8 @@ type Reconciler struct {
 
 	// checkTimeout defaults to defaultCheckTimeout.
 	checkTimeout time.Duration
+	// startTime is when the controller has started.
+	startTime time.Time
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
 	// lastQueue is the latest reading of the queue.
@@ -330,7 +332,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueUpdates, specChanged).
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueGroup}).
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueRelease}).
-		WatchesRawSource(source.Func(r.keepRequests)).
+		WatchesRawSource(source.Func(r.start)).
 		Complete(r)
 	ender := &renderattempts.Ender{Client: r.Client, APIReader: r.APIReader, Process: r.Process, Field: attemptIn}
 	if err := errors.Join(err, mgr.Add(ender)); err != nil {

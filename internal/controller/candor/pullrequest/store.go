@@ -18,8 +18,10 @@ import (
 // unstoredCheck has the latest check of an ImageUpdate, which applies for as long as the status has the stored one.
 type unstoredCheck struct{ stored, latest candorv1alpha1.LastCheck }
 
-// recallLastCheck gives the record what saveResult has kept in memory.
+// recallLastCheck gives the record what saveResult has kept in memory, or else the schedule that a restart has lost.
 func (c *check) recallLastCheck() {
+	c.record.NextCheckTime = pullrequest.ResumeSchedule(c.update, c.startTime, c.Git.PollInterval)
+
 	kept, _ := c.unstored.Load(client.ObjectKeyFromObject(c.update))
 	if last, isKept := kept.(unstoredCheck); isKept && equality.Semantic.DeepEqual(last.stored, c.update.Status.PullRequest.LastCheck) {
 		c.record.LastCheck = last.latest
