@@ -78,16 +78,17 @@ type Deployment struct {
 // status.origin, or else the first. The others are about to get ImageUpdates of their own. If the hub cannot be read, the error
 // is a *fault.Fault.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
-	d, _, err := r.findAndRemember(ctx, u)
-	return d, err
-}
-
-func (r *Reader) findAndRemember(ctx context.Context, u *candorv1alpha1.ImageUpdate) (d Deployment, hasChanged bool, err error) {
 	start := r.Clock.Now()
-	if d, err = r.find(ctx, u); err != nil {
-		return d, false, err
+	d, err := r.find(ctx, u)
+	if err != nil {
+		return d, err
 	}
-	return d, r.recent.remember(u, d, start), nil
+
+	hasChanged := r.recent.remember(u, d, start)
+	if handle := r.recent.onChange.Load(); hasChanged && handle != nil {
+		(*handle)(client.ObjectKeyFromObject(u))
+	}
+	return d, nil
 }
 
 func (r *Reader) find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
@@ -182,11 +183,7 @@ func rank(o *origin.Origin, u *candorv1alpha1.ImageUpdate) int {
 
 // Status returns the value for an ImageUpdate's status.origin, which is nil if no workload names a resource in this cluster.
 func (r *Reader) Status(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Origin, error) {
-	d, hasChanged, err := r.findAndRemember(ctx, u)
-	if handle := r.recent.onChange.Load(); hasChanged && handle != nil {
-		(*handle)(client.ObjectKeyFromObject(u))
-	}
-
+	d, err := r.Find(ctx, u)
 	status := d.Origin.Status()
 	if status == nil || err != nil {
 		return status, err

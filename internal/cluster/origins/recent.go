@@ -69,5 +69,5 @@ func (r *Reader) Recall(u *candorv1alpha1.ImageUpdate, maxAge time.Duration) (d 
 	return last.Deployment, last.Origin != nil && last.Origin.Problem == nil
 }
 
-// OnChange sets the function that Status calls if it finds another Deployment than Recall has returned for an ImageUpdate.
+// OnChange sets the function that Find and Status call if they find another Deployment than Recall has returned for an ImageUpdate.
 func (r *Reader) OnChange(handle func(client.ObjectKey)) { r.recent.onChange.Store(&handle) }
