@@ -53,7 +53,7 @@ type Client struct {
 	cachesOnce sync.Once
 	shared     *caches
 	pauses     forge.Pauses
-	// locks has a channel for each key of lock, which is full while a session holds it.
+	// locks has a channel for each key that a session holds. The channel closes when the key is free.
 	locks sync.Map
 	// lists counts the lists of open pull requests that sessions have read.
 	lists atomic.Uint64
@@ -88,14 +88,21 @@ func (c *Client) caches() *caches {
 
 // lock lets one session at a time read what the others can then share.
 func (c *Client) lock(ctx context.Context, key string) (unlock func(), err error) {
-	stored, _ := c.locks.LoadOrStore(key, make(chan struct{}, 1))
-	held := stored.(chan struct{})
+	own := make(chan struct{})
+	for {
+		other, isHeld := c.locks.LoadOrStore(key, own)
+		if !isHeld {
+			return func() {
+				c.locks.Delete(key)
+				close(own)
+			}, nil
+		}
 
-	select {
-	case held <- struct{}{}:
-		return func() { <-held }, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
+		select {
+		case <-other.(chan struct{}):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
 	}
 }
 
