@@ -25,7 +25,7 @@ type sighting struct {
 // credentials share a response for five minutes, but an earlier response never counts against a digest.
 func (r *Repository) ConfirmTag(ctx context.Context, tag, digest string) (time.Time, error) {
 	c, key := r.client, r.cacheKey()+":"+tag
-	shared, err, _ := c.confirmations.Do(r.requestKey(key+"@"+digest), func() (any, error) {
+	seen, err := share(r, &c.confirmations, key+"@"+digest, func() (sighting, error) {
 		now := c.clock.Now()
 		if seen, isKnown := c.sightings.Get(key); isKnown && seen.digest == digest && now.Sub(seen.time) < sightingTTL {
 			return seen, nil
@@ -39,7 +39,7 @@ func (r *Repository) ConfirmTag(ctx context.Context, tag, digest string) (time.T
 		return seen, err
 	})
 
-	if seen := shared.(sighting); err == nil && seen.digest == digest {
+	if err == nil && seen.digest == digest {
 		return seen.time, nil
 	}
 	return time.Time{}, err

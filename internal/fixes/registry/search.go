@@ -63,9 +63,9 @@ func (r *Repository) Join(s Search) time.Time {
 
 // resolveShared remembers neither an error nor a missing tag, because the image may be about to arrive.
 func (r *Repository) resolveShared(ctx context.Context, tag string) (string, error) {
-	digest, err, _ := r.search.requests.Do(r.requestKey(tag), func() (any, error) {
+	return share(r, &r.search.requests, tag, func() (string, error) {
 		if digest, isKnown := r.search.digests.Load(tag); isKnown {
-			return digest, nil
+			return digest.(string), nil
 		}
 
 		digest, err := r.requestDigest(ctx, tag)
@@ -74,5 +74,4 @@ func (r *Repository) resolveShared(ctx context.Context, tag string) (string, err
 		}
 		return digest, err
 	})
-	return digest.(string), err
 }

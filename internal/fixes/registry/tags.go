@@ -16,6 +16,7 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"golang.org/x/sync/singleflight"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -55,7 +56,7 @@ type tagList struct {
 // share a list for an hour. After an error, the next call continues with the page that failed.
 func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) {
 	c, key := r.client, r.cacheKey()
-	shared, err, _ := c.listings.Do(r.requestKey(key), func() (any, error) {
+	list, err := share(r, &c.listings, key, func() (tagList, error) {
 		list, isCached := c.tags.Get(key)
 		switch {
 		case !isCached || c.clock.Since(list.listed) >= tagsTTL:
@@ -68,7 +69,6 @@ func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) 
 	if err != nil {
 		return nil, time.Time{}, err
 	}
-	list := shared.(tagList)
 	return strings.Fields(list.tags), list.listed, nil
 }
 
@@ -97,8 +97,24 @@ func (r *Repository) cacheKey() string {
 	return fmt.Sprintf("%x %s", r.account.credentials, r.name.Name())
 }
 
-// requestKey identifies the concurrent requests that can have one result. An error names the Secret, which may be another namespace's.
-func (r *Repository) requestKey(subject string) string { return r.secret + " " + subject }
+// share returns the result of request, or that of a concurrent one with the same key. An error can name the Secret, which may be another
+// namespace's, so a caller whose Secret has another name tries again.
+func share[T any](r *Repository, requests *singleflight.Group, key string, request func() (T, error)) (T, error) {
+	type result struct {
+		value  T
+		secret string
+	}
+
+	for {
+		shared, err, _ := requests.Do(key, func() (any, error) {
+			value, err := request()
+			return result{value, r.secret}, err
+		})
+		if got := shared.(result); err == nil || got.secret == r.secret {
+			return got.value, err
+		}
+	}
+}
 
 // continueList reads the remaining pages, and caches as many as it gets.
 func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, error) {
