@@ -51,6 +51,7 @@ spec:
         image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
         args:
         - --upstream=http://127.0.0.1:8080
+        - --upstream-timeout=2m # the page sends no header until an export is complete
         - --skip-provider-button=true
         - --pass-basic-auth=false
         - --request-logging=false

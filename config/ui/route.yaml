@@ -16,6 +16,8 @@ apiVersion: route.openshift.io/v1
 kind: Route
 metadata:
   name: candor-ui
+  annotations:
+    haproxy.router.openshift.io/timeout: 2m
 spec:
   host: set-by-kustomization
   to: {kind: Service, name: candor-ui}

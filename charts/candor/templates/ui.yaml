@@ -150,6 +150,7 @@ spec:
         image: {{ $ui.proxy.image | default (ternary "registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20" "quay.io/oauth2-proxy/oauth2-proxy:v7.15.3" $ui.openShift) }}
         args:
         - --upstream=http://127.0.0.1:8080
+        - --upstream-timeout=2m # the page sends no header until an export is complete
         - --skip-provider-button=true
         - --pass-basic-auth=false
         - --request-logging=false
@@ -227,6 +228,8 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "candor.labels" . | nindent 4 }}
+  annotations:
+    haproxy.router.openshift.io/timeout: 2m
 spec:
   host: {{ (urlParse $url).hostname }}
   to: {kind: Service, name: {{ $name }}}

@@ -28,6 +28,15 @@ func TestThePageGetsTheNameOfTheCluster(t *testing.T) {
 		HaveField("Name", "CANDOR_CLUSTER_NAME"), HaveField("Value", "eu-1"))))
 }
 
+func TestTheProxyAndTheRouteWaitForAnExport(t *testing.T) {
+	g, onOpenShift := NewWithT(t), mustRender(t, `ui: {enabled: true, openShift: true, url: "https://candor.apps.example.com"}`)
+	g.Expect(onOpenShift["Route candor-ui"]["metadata"]).To(HaveKeyWithValue("annotations", HaveKeyWithValue("haproxy.router.openshift.io/timeout", "2m")))
+
+	for _, page := range []map[string]any{onOpenShift["Deployment candor-ui"], mustRender(t, uiValues)["Deployment candor-ui"]} {
+		g.Expect(convert[appsv1.Deployment](t, page).Spec.Template.Spec.Containers[1].Args).To(ContainElement("--upstream-timeout=2m"))
+	}
+}
+
 func TestThePageNamesTheValueThatItLacks(t *testing.T) {
 	for text, message := range map[string]string{
 		`ui: {enabled: true}`: "Set ui.url",
