@@ -7,16 +7,17 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"errors"
 	"io"
+	"maps"
 	"mime"
 	"net/http"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"k8s.io/utils/clock"
-
-	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 // Computing an export needs much memory, so few are computed at a time. Each is compressed into memory before its first byte is sent.
@@ -25,51 +26,109 @@ import (
 const (
 	// maxDownloadBytes limits the compressed files of all downloads in progress.
 	maxDownloadBytes = 96 << 20
-	// maxStall is the time in which a client must accept the next part of a file.
-	maxStall = 2 * time.Minute
+	// maxStall is the time in which a client must accept the next part of a file. It has only minStall if another file needs the memory.
+	minStall, maxStall = 30 * time.Second, 2 * time.Minute
 )
 
-// downloads holds the files that are being sent. If they exceed the limit, the download that has made no progress for longest ends.
+// errTooManyDownloads means that the downloads in progress leave no room for another file.
+var errTooManyDownloads = errors.New("too many downloads")
+
+// downloads holds the files that are being sent.
 type downloads struct {
-	files    *sizedcache.Cache[*download, []byte]
+	clock    clock.PassiveClock
 	maxBytes int
+
+	mu    sync.Mutex
+	files map[*download]heldFile
 }
 
-func newDownloads(maxBytes int) downloads {
-	return downloads{sizedcache.New[*download, []byte](maxBytes), maxBytes}
+type heldFile struct {
+	compressed []byte
+	// lastRead is when the client last accepted a part.
+	lastRead time.Time
 }
 
-// download is one response. It reads its compressed body from files for each part, so a stalled client keeps no evicted file in memory.
+func newDownloads(c clock.PassiveClock, maxBytes int) *downloads {
+	return &downloads{clock: c, maxBytes: maxBytes, files: map[*download]heldFile{}}
+}
+
+// download is one response. It reads its compressed body from all for each part, so a stalled client keeps no removed file in memory.
 type download struct {
-	files  *sizedcache.Cache[*download, []byte]
+	all    *downloads
+	header http.Header
 	status int
 	// size and compressedSize are those of the body. offset is the position in the compressed body.
 	size, compressedSize, offset int
 }
 
-// prepare stores the response that serve writes, except for the headers, which go to w. The caller must call send.
-func (all downloads) prepare(ctx context.Context, w http.ResponseWriter, serve func(http.ResponseWriter)) *download {
+// prepare stores the response that serve writes. Unless it returns errTooManyDownloads, the caller must call send.
+func (all *downloads) prepare(ctx context.Context, serve func(http.ResponseWriter)) (*download, error) {
 	var file bytes.Buffer
 	compressor, _ := gzip.NewWriterLevel(&file, gzip.BestSpeed) // only an invalid level is an error
-	d := &download{files: all.files, status: http.StatusOK}
-	serve(recorder{d, w.Header(), compressor, ctx.Err})
+	d := &download{all: all, header: http.Header{}, status: http.StatusOK}
+	serve(recorder{d, compressor, ctx.Err})
 	_ = compressor.Close() // a buffer accepts every write
 
 	d.compressedSize = file.Len()
-	all.files.Add(d, bytes.Clone(file.Bytes()), min(file.Len(), all.maxBytes)) // the buffer can be twice as large
-	return d
+	if !all.add(d, bytes.Clone(file.Bytes())) { // the buffer can be twice as large
+		return nil, errTooManyDownloads
+	}
+	return d, nil
+}
+
+// add reports whether a file has room, which it takes from the stalled downloads if it must. A single file can exceed the limit.
+func (all *downloads) add(d *download, compressed []byte) bool {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+
+	now := all.clock.Now()
+	isStalled := func(_ *download, f heldFile) bool { return now.Sub(f.lastRead) >= minStall }
+	var active, stalled int
+	for other, f := range all.files {
+		if isStalled(other, f) {
+			stalled += len(f.compressed)
+		} else {
+			active += len(f.compressed)
+		}
+	}
+
+	if active > 0 && active+len(compressed) > all.maxBytes {
+		return false
+	}
+	if active+stalled+len(compressed) > all.maxBytes {
+		maps.DeleteFunc(all.files, isStalled)
+	}
+	all.files[d] = heldFile{compressed, now}
+	return true
+}
+
+// resume returns a download's file, and notes its progress. The result is nil if the file was removed.
+func (all *downloads) resume(d *download) []byte {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+
+	f, isKept := all.files[d]
+	if isKept {
+		all.files[d] = heldFile{f.compressed, all.clock.Now()}
+	}
+	return f.compressed
+}
+
+func (all *downloads) remove(d *download) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	delete(all.files, d)
 }
 
 // recorder is the http.ResponseWriter that fills a download.
 type recorder struct {
 	download *download
-	header   http.Header
 	body     io.Writer
 	// checkClient returns an error once the client has left.
 	checkClient func() error
 }
 
-func (r recorder) Header() http.Header { return r.header }
+func (r recorder) Header() http.Header { return r.download.header }
 
 func (r recorder) WriteHeader(status int) { r.download.status = status }
 
@@ -86,8 +145,8 @@ func (d *download) Read(part []byte) (int, error) {
 	if d.offset == d.compressedSize {
 		return 0, io.EOF
 	}
-	file, isKept := d.files.Get(d)
-	if !isKept {
+	file := d.all.resume(d)
+	if file == nil {
 		return 0, io.ErrUnexpectedEOF
 	}
 
@@ -98,7 +157,8 @@ func (d *download) Read(part []byte) (int, error) {
 
 // send writes the response, and frees the file.
 func (d *download) send(w http.ResponseWriter, r *http.Request) {
-	defer d.files.Remove(d)
+	defer d.all.remove(d)
+	maps.Copy(w.Header(), d.header)
 
 	var err error
 	body, size := io.Reader(d), d.compressedSize

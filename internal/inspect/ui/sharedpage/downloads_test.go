@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
@@ -22,11 +23,12 @@ import (
 )
 
 // newDownloader returns a function that requests a path as a user who can list all Findings.
-func newDownloader(t *testing.T) func(w http.ResponseWriter, path, encodings string) {
+func newDownloader(t *testing.T, maxBytes int) func(w http.ResponseWriter, path, encodings string) {
 	data := newTestStore(t)
 	data.fill("mine", rand.New(rand.NewPCG(1, 2)))
 	clock := testingclock.NewFakeClock(noon)
 	server := newServer(data.store, nil, clock, logr.Discard())
+	server.downloads.maxBytes = maxBytes
 
 	requests := 0
 	return func(w http.ResponseWriter, path, encodings string) {
@@ -43,7 +45,7 @@ func newDownloader(t *testing.T) func(w http.ResponseWriter, path, encodings str
 }
 
 func TestDownloadsAreCompressedForClientsThatAcceptIt(t *testing.T) {
-	g, get := NewWithT(t), newDownloader(t)
+	g, get := NewWithT(t), newDownloader(t, maxDownloadBytes)
 	for path, status := range map[string]int{"/vulnerabilities.csv": 200, "/report.html": 200, "/report.html?since=soon": 400} {
 		plain := httptest.NewRecorder()
 		get(plain, path, "")
@@ -83,7 +85,7 @@ func (c stalledClient) Write(data []byte) (int, error) {
 
 func TestStalledDownloadsHoldUpNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, get, resumed := NewWithT(t), newDownloader(t), make(chan struct{})
+		g, get, resumed := NewWithT(t), newDownloader(t, maxDownloadBytes), make(chan struct{})
 		var stalled []*httptest.ResponseRecorder
 		for range maxLargeResponses + 1 {
 			w := httptest.NewRecorder()
@@ -102,25 +104,52 @@ func TestStalledDownloadsHoldUpNoOther(t *testing.T) {
 	})
 }
 
-func TestTheLongestStalledDownloadEndsWhenTheMemoryIsFull(t *testing.T) {
+func TestOnlyAStalledDownloadEndsWhenTheMemoryIsFull(t *testing.T) {
 	const size = 1000
-	g, all := NewWithT(t), newDownloads(size*5/2)
-	prepare := func(size int64) *download {
-		return all.prepare(t.Context(), httptest.NewRecorder(), func(w http.ResponseWriter) {
+	g, clock := NewWithT(t), testingclock.NewFakeClock(noon)
+	all := newDownloads(clock, size*5/2)
+	prepare := func(size int64) (*download, error) {
+		return all.prepare(t.Context(), func(w http.ResponseWriter) {
 			_, _ = io.CopyN(w, rand.NewChaCha8([32]byte{}), size) // random bytes keep their size
 		})
+	}
+	mustPrepare := func(size int64) *download {
+		d, err := prepare(size)
+		g.Expect(err).NotTo(HaveOccurred())
+		return d
 	}
 	send := func(d *download) func() {
 		r := &http.Request{Header: http.Header{"Accept-Encoding": {"gzip"}}}
 		return func() { d.send(httptest.NewRecorder(), r) }
 	}
 
-	slow, stalled := prepare(size), prepare(size)
+	slow, stalled := mustPrepare(size), mustPrepare(size)
+	clock.Step(minStall - time.Second)
+	g.Expect(prepare(size)).Error().To(MatchError(errTooManyDownloads))
+
 	g.Expect(slow.Read(make([]byte, 1))).To(Equal(1))
-	latest := prepare(size)
+	clock.Step(time.Second)
+	latest := mustPrepare(size)
 	g.Expect(send(stalled)).To(PanicWith(http.ErrAbortHandler))
 	g.Expect(send(slow)).NotTo(Panic())
 	g.Expect(send(latest)).NotTo(Panic())
 
-	g.Expect(send(prepare(10*size))).NotTo(Panic(), "one file can exceed the limit")
+	g.Expect(send(mustPrepare(10*size))).NotTo(Panic(), "one file can exceed the limit")
+}
+
+func TestADownloadWithoutRoomGetsARemedyInsteadOfAFile(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, get, resumed := NewWithT(t), newDownloader(t, 1), make(chan struct{})
+		first, refused := httptest.NewRecorder(), httptest.NewRecorder()
+		go get(stalledClient{first, resumed}, "/vulnerabilities.csv", "")
+		synctest.Wait()
+
+		get(refused, "/vulnerabilities.csv", "")
+		g.Expect(refused).To(And(HaveHTTPStatus(http.StatusServiceUnavailable), HaveHTTPBody(HavePrefix("Try again"))))
+		g.Expect(refused.Header()).NotTo(HaveKey("Content-Disposition"))
+
+		close(resumed)
+		synctest.Wait()
+		g.Expect(first).To(And(HaveHTTPBody(ContainSubstring("CVE-2026-90000")), HaveHTTPHeaderWithValue("Content-Disposition", HavePrefix("attachment"))))
+	})
 }

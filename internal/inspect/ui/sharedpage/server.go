@@ -38,7 +38,7 @@ type Server struct {
 	log         logr.Logger
 	largeSlots  chan struct{}
 	exportSlots chan struct{}
-	downloads   downloads
+	downloads   *downloads
 }
 
 // Start returns a Server that follows the cluster with config's credentials until ctx is canceled. It logs to the logger in ctx.
@@ -62,7 +62,7 @@ func newServer(data store, r *reviewer, c clock.PassiveClock, log logr.Logger) *
 	return &Server{
 		isReady: data.isReady, sessions: newSessions(r, data, c), views: newViews(data, c), clock: c, log: log,
 		largeSlots: make(chan struct{}, maxLargeResponses), exportSlots: make(chan struct{}, maxLargeResponses),
-		downloads: newDownloads(maxDownloadBytes),
+		downloads: newDownloads(c, maxDownloadBytes),
 	}
 }
 
@@ -122,7 +122,7 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 		return s.servePage(w, r, name, user, token)
 	}
 
-	d, err := s.prepareExport(w, r, name, user, token)
+	d, err := s.prepareExport(r, name, user, token)
 	if d != nil {
 		d.send(w, r)
 	}
@@ -151,7 +151,7 @@ func (s *Server) servePage(w http.ResponseWriter, r *http.Request, name string, 
 }
 
 // prepareExport returns no download and no error if the client has left.
-func (s *Server) prepareExport(w http.ResponseWriter, r *http.Request, name string, user *session, token string) (*download, error) {
+func (s *Server) prepareExport(r *http.Request, name string, user *session, token string) (*download, error) {
 	if !s.sessions.allow(user.user, exportCost) {
 		return nil, errTooManyRequests
 	}
@@ -166,7 +166,7 @@ func (s *Server) prepareExport(w http.ResponseWriter, r *http.Request, name stri
 	}
 	defer release()
 	serve := func(file http.ResponseWriter) { v.pages.Serve(file, r, name, s.newVisit(user, token, isBehind)) }
-	return s.downloads.prepare(r.Context(), w, serve), nil
+	return s.downloads.prepare(r.Context(), serve)
 }
 
 func (s *Server) newVisit(user *session, token string, isBehind bool) ui.Visit {
@@ -202,6 +202,9 @@ func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error, token
 	case errors.Is(err, errTooManyRequests):
 		w.Header().Set("Retry-After", "3")
 		http.Error(w, "You have sent too many requests. Try again in a few seconds.", http.StatusTooManyRequests)
+	case errors.Is(err, errTooManyDownloads):
+		w.Header().Set("Retry-After", "60")
+		http.Error(w, "Try again in a minute. Other downloads are using the page's memory.", http.StatusServiceUnavailable)
 	case apierrors.IsUnauthorized(err):
 		signIn := "/oauth/sign_out" // OpenShift's proxy would return to /oauth/start after each sign-in
 		if strings.HasSuffix(r.Header.Get("Authorization"), token) {
