@@ -12,9 +12,9 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// checksPerSuspension is the number of checks within MaxSuspension. With the default lease, that is one check in 5 seconds.
-// The time between two checks counts as part of a suspension, so fewer would end the process after much shorter ones.
-const checksPerSuspension = 6
+// checksPerSuspension is the number of checks within MaxSuspension. With the default lease, that is one check a second.
+// A controller that never calls Check can act until the next one.
+const checksPerSuspension = 30
 
 // ErrSuspended means that the process was suspended for longer than Watchdog.MaxSuspension.
 var ErrSuspended = errors.New("the process was suspended, and another replica might have become the leader")
