@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -300,7 +301,7 @@ func TestACrashAtAnyStepLeavesOnePullRequest(t *testing.T) {
 					}
 				}
 				f.Expect(strings.Join(open, ",")).To(Equal(next))
-				f.Expect(u.Status.PullRequest.DeclinedTags).To(BeEmpty())
+				f.Expect(ptr.Deref(u.Status.PullRequest, pullrequest.Record{}).DeclinedTags).To(BeEmpty())
 			})
 		}
 	}
