@@ -16,6 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -138,6 +139,24 @@ func (m *monorepo) awaitOpen(ctx context.Context, count int) {
 	Expect(countOpen()).To(Equal(count))
 }
 
+// awaitSearches lets time pass without the scanner, until a number of images have had their first search. If a scan ended sooner, a less
+// urgent image could take the namespace's only pull request.
+func (m *monorepo) awaitSearches(ctx context.Context, count int) {
+	GinkgoHelper()
+	countSearched := func() int {
+		running.Settle(ctx)
+
+		var updates candorv1alpha1.ImageUpdateList
+		Expect(running.Cache.List(ctx, &updates)).To(Succeed())
+		return len(slices.DeleteFunc(updates.Items, func(u candorv1alpha1.ImageUpdate) bool {
+			return !m.namespaces.Has(u.Namespace) || !meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable)
+		}))
+	}
+	for end := clock.Now().Add(time.Hour); countSearched() < count; clock.Step(maxScanStep) {
+		Expect(clock.Now()).To(BeTemporally("<", end), "%d of %d images were searched", countSearched(), count)
+	}
+}
+
 func (m *monorepo) isScanning(ctx context.Context) bool {
 	var updates candorv1alpha1.ImageUpdateList
 	Expect(running.Cache.List(ctx, &updates, client.UnsafeDisableDeepCopy)).To(Succeed())
@@ -183,6 +202,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 
 	m.measure("Arrival", func() {
 		restart(ctx, nil)
+		m.awaitSearches(ctx, 2*teams*(1+ownImages))
 		m.awaitOpen(ctx, teams)
 		m.pass(ctx, time.Minute, maxScanStep)
 	})
