@@ -220,6 +220,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	})
 
 	By("opening a second pull request for each team, and letting the watch for checks end")
+	m.pass(ctx, time.Hour, time.Hour) // 30 teams have used up this hour's pace
 	mergePatch(ctx, &candorv1alpha1.OperatingPolicy{Name: candorv1alpha1.OperatingPolicyName}, `{"spec": {"pullRequestRateLimit": {"maxPullRequests": 1000}}}`)
 	mergePatch(ctx, m.policy.DeepCopy(), `{"spec": {"fixes": {"pullRequestBudget": {"maxPullRequests": 2}}}}`)
 	m.awaitOpen(ctx, 2*teams)
