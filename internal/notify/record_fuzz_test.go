@@ -19,7 +19,7 @@ func FuzzRecords(f *testing.F) {
 		"", "Suppressed", "HIGH/0/2030-03-01T12:00:00Z/2030-02-27/2030-03-08!/2030-03-02T00:00:00Z",
 		"Resolved/2;entries=2030-03-01T12:00:00Z;deferred=2030-03-02T12:00:00+02:00/2030-03-01T12:00:00.5Z", "LOW/0;deferred=soon",
 		"HIGH/0;entries=9999-12-31T23:00:00-02:00",
-		"2030-03-01T12:00:00Z/2030-03-02T12:00:00Z", "0a1b2c3d:4e5f6 0a1b2c3d:? 1a1b2c3d:" + failurePrefix + "1234 broken",
+		"2030-03-01T12:00:00Z/2030-03-02T12:00:00Z", "0a1b2c3d:4e5f6 0a1b2c3d:? 1a1b2c3d:" + reviewPrefix + "1234 broken",
 	} {
 		f.Add(stored)
 	}
@@ -35,7 +35,7 @@ func FuzzRecords(f *testing.F) {
 			g.Expect(rewrite(settled)).To(Equal(settled))
 		}
 
-		sent := stepRecord{subject: "0a1b2c3d", state: failurePrefix + "0000"}
+		sent := stepRecord{subject: "0a1b2c3d", state: reviewPrefix + "0000"}
 		m := Message{stepRecords: stepRecords{sent}}
 		steps := m.recordSteps(stored)
 		g.Expect(m.recordSteps(steps)).To(Equal(steps))
