@@ -9,7 +9,9 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
@@ -36,6 +38,7 @@ func EndDeleted(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Findin
 	}
 
 	ended.Spec.Observed = candorv1alpha1.OutcomeWorkloadGone
+	ended.Spec.Tracking.UnconfirmedRemoval = false // No image is left to doubt.
 	ended.Status.VerificationOutcome, ended.Status.PreviousOutcome = candorv1alpha1.OutcomeWorkloadGone, ""
 	ended.Status.PreviousState, ended.Status.LastChangeTime = StateOf(&f.Status), metav1.NewTime(now)
 	return ended
@@ -92,7 +95,7 @@ func (g programPlanner) addDeletedNamespaces(p *Plan, list []*candorv1alpha1.Fin
 	awaitsEvents := len(g.Deleted) > 0
 	for _, record := range g.Namespaces {
 		end := record.EndTime.Time
-		if !end.After(notified) || end.After(g.now) {
+		if !end.After(notified) || end.After(g.now) || !g.hadAllFindingsOf(record.Name) {
 			continue
 		}
 
@@ -126,4 +129,23 @@ func (g programPlanner) addDeletedNamespaces(p *Plan, list []*candorv1alpha1.Fin
 	case !awaitsEvents:
 		p.Status.DeletedNamespacesTime = metav1.NewTime(last)
 	}
+}
+
+// hadAllFindingsOf reports whether the sink is known to have selected a deleted namespace. The records cover the namespaces of all tenants,
+// and have neither their owners nor their labels, so any other sink must not learn the name.
+func (g programPlanner) hadAllFindingsOf(namespace string) bool {
+	if SelectsByOwner(&g.Sink) {
+		return false
+	}
+	if g.NamespaceSelector == nil {
+		return true
+	}
+
+	selector, err := metav1.LabelSelectorAsSelector(g.NamespaceSelector)
+	if err != nil {
+		return false
+	}
+	requirements, _ := selector.Requirements()
+	needsLabels := slices.ContainsFunc(requirements, func(r labels.Requirement) bool { return r.Key() != corev1.LabelMetadataName })
+	return !needsLabels && selector.Matches(labels.Set{corev1.LabelMetadataName: namespace})
 }

@@ -97,6 +97,42 @@ func TestAProgramLearnsOfANamespaceWhoseEventsARestartMayHaveLost(t *testing.T) 
 	}
 }
 
+func TestAProgramLearnsNoNameOfAnotherTenantsNamespace(t *testing.T) {
+	for name, test := range map[string]struct {
+		selector string
+		owners   []string
+		want     []string
+	}{
+		"all namespaces":     {want: []string{"payments", "search"}},
+		"one name":           {selector: "kubernetes.io/metadata.name=search", want: []string{"search"}},
+		"all but one name":   {selector: "kubernetes.io/metadata.name notin (search)", want: []string{"payments"}},
+		"a label":            {selector: "team=search"},
+		"all but one label":  {selector: "team notin (search)"},
+		"a name and a label": {selector: "kubernetes.io/metadata.name=search,!restricted"},
+		"an owner":           {owners: []string{"search"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, target := NewWithT(t), newTarget()
+			target.Sink.Owners, target.WatchedSince = test.owners, noon
+			if test.selector != "" {
+				var err error
+				target.NamespaceSelector, err = metav1.ParseToLabelSelector(test.selector)
+				g.Expect(err).NotTo(HaveOccurred())
+			}
+			span := candorv1alpha1.TimeSpan{EndTime: metav1.NewTime(noon)}
+			target.Namespaces = []candorv1alpha1.NamespaceRecord{{Name: "payments", TimeSpan: span}, {Name: "search", TimeSpan: span}}
+
+			var names []string
+			for _, m := range target.Plan(nil, noon.Add(time.Minute)).Messages {
+				for _, deleted := range m.DeletedNamespaces {
+					names = append(names, deleted.Name)
+				}
+			}
+			g.Expect(names).To(Equal(test.want))
+		})
+	}
+}
+
 func TestAnUpgradeEndsStaleFindingsWithOneMessage(t *testing.T) {
 	s := newScanner(t, sinkserver.Slack)
 	age := func(i int) time.Duration { return []time.Duration{2 * day, 30 * day}[i%2] }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -83,8 +84,9 @@ type Target struct {
 	ExploitOutages exploits.Outages
 	// Deleted holds the results of EndDeleted for the Findings of deleted namespaces.
 	Deleted []*candorv1alpha1.Finding
-	// Namespaces holds a ClusterSignalPolicy's status.namespaceRecords.items.
-	Namespaces []candorv1alpha1.NamespaceRecord
+	// Namespaces holds a ClusterSignalPolicy's status.namespaceRecords.items, and NamespaceSelector its spec.namespaceSelector.
+	Namespaces        []candorv1alpha1.NamespaceRecord
+	NamespaceSelector *metav1.LabelSelector
 	// WatchedSince is the time since which the manager has seen each deletion of a Finding.
 	WatchedSince time.Time
 	// Updates holds the ImageUpdates for the sink's owners.

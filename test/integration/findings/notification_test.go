@@ -190,6 +190,9 @@ var _ = Describe("Notifications", func() {
 		})
 		p.Admin.AllowSecrets(ctx, inbox.Name)
 		retired := p.AddTeam(ctx)
+		p.Update(ctx, func(spec *ClusterPolicySpec) { // A deleted namespace has no other labels.
+			spec.NamespaceSelector.MatchLabels = map[string]string{corev1.LabelMetadataName: retired.Name}
+		})
 		retired.Scan(ctx, "batch", builder.Vulnerabilities(1, "HIGH"))
 		Settle(ctx)
 		p.WaitForStatus(ctx, HaveCondition(candorv1alpha1.ConditionNotifying, candorv1alpha1.ReasonDelivering))

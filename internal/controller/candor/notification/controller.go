@@ -319,7 +319,7 @@ func (r *Reconciler) newDelivery(
 	}
 	target.Scanner = r.newScanner(ctx, p, governs, list)
 	if p.cluster != nil {
-		target.Namespaces = p.cluster.Status.NamespaceRecords.Items
+		target.Namespaces, target.NamespaceSelector = p.cluster.Status.NamespaceRecords.Items, p.cluster.Spec.NamespaceSelector
 		r.electionTime.CompareAndSwap(0, now.Unix()) // The first check can precede the runnable that sets the time.
 		target.WatchedSince = time.Unix(r.electionTime.Load(), 0)
 	}
