@@ -117,13 +117,30 @@ func (r *recipient) countEntries(d *sinkformat.Digest, list []*candorv1alpha1.Fi
 		return false
 	}
 
+	d.Entries = &counts
+	setRemovals(d, removals)
+	return true
+}
+
+// listPossibleRemovals returns the open Findings that have an unconfirmed removal, and have changed after since. The cache shows neither
+// the IDs nor which change was the removal.
+func (r *recipient) listPossibleRemovals(list []*candorv1alpha1.Finding, since time.Time) []sinkformat.Removal {
+	var removals []sinkformat.Removal
+	for _, f := range list {
+		hasRemoval := f.Spec.Tracking.UnconfirmedRemoval && !history.EndedUnconfirmed(&f.Spec)
+		if hasRemoval && EntriesTime(f).After(since) && r.selects(f) {
+			removals = append(removals, sinkformat.Removal{Namespace: f.Namespace, Finding: f.Name})
+		}
+	}
+	return removals
+}
+
+func setRemovals(d *sinkformat.Digest, removals []sinkformat.Removal) {
 	slices.SortFunc(removals, func(a, b sinkformat.Removal) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding))
 	})
-	d.Entries = &counts
 	d.Removals = removals[:min(len(removals), maxEvents)]
 	d.OmittedRemovals = len(removals) - len(d.Removals)
-	return true
 }
 
 // occurrenceCounter counts an ID once in a container, even if two scanners report it.

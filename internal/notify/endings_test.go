@@ -62,6 +62,43 @@ func TestAnUnconfirmedRemovalIsAnnouncedBesideALibrary(t *testing.T) {
 	})
 }
 
+func TestAProgramReceivesARemovalEvenIfItsDigestIsLateOrIncomplete(t *testing.T) {
+	const library = "CVE-2 HIGH net"
+	for name, disturb := range map[string]func(*scanner){
+		"an outage of the sink": func(s *scanner) {
+			s.target.Policy.Status.Sinks[0].Conditions = []metav1.Condition{{
+				Type: candorv1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonDeliveryFailed,
+			}}
+			s.scan("api", harmless)
+		},
+		"a slow API server": func(s *scanner) {
+			s.target.ReadFinding = func(*candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return nil, false }
+			s.target.RestartTimeLimit = func() func() bool { return func() bool { return true } }
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScanner(t, sinkserver.Webhook)
+			s.summarize("web", harmless, library)
+			s.moveToMinimalImage("web", library)
+			s.deliver()
+
+			s.target.DigestInterval = day
+			disturb(s)
+			s.deliverAfter(day)
+			s.Expect(s.bodies).To(ContainElement(ContainSubstring(`"unconfirmedRemovals":[{"namespace":"team-a","finding":"web"`)))
+		})
+	}
+}
+
+func TestADeletedNamespaceEndsAnOpenFindingWithoutADoubt(t *testing.T) {
+	for outcome, want := range map[candorv1alpha1.Outcome]bool{candorv1alpha1.OutcomeStillPresent: false, candorv1alpha1.OutcomeResolved: true} {
+		f, target := newFinding("f", "HIGH", withNotifiedState("HIGH/0"), withOutcome(outcome)), newTarget()
+		f.Spec.Tracking.UnconfirmedRemoval = true
+		target.Deleted = []*candorv1alpha1.Finding{EndDeleted(f, noon)}
+		NewWithT(t).Expect(target.PlanEnds(noon)).To(ConsistOf(HaveField("Events", ConsistOf(HaveField("Unconfirmed", want)))))
+	}
+}
+
 func TestAProgramLearnsOfANamespaceWhoseEventsARestartMayHaveLost(t *testing.T) {
 	deleted := func(name string, at time.Time) candorv1alpha1.NamespaceRecord {
 		return candorv1alpha1.NamespaceRecord{Name: name, TimeSpan: candorv1alpha1.TimeSpan{EndTime: metav1.NewTime(at)}}

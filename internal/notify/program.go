@@ -92,20 +92,24 @@ func (g programPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if !g.receivesDigests() || p.waits(g.digestDelay()) {
 		return
 	}
-	if g.isFailing() && len(p.Messages) > 0 {
-		// The messages after an outage have all changes, so the delivery of the first one counts as the digest.
+
+	since := g.status.LastDigestTime.Time
+	removals := g.listPossibleRemovals(list, since)
+	if g.isFailing() && len(p.Messages) > 0 && len(removals) == 0 {
+		// The messages after an outage have all changes but those removals, so the delivery of the first one counts as the digest.
 		p.Messages[0].receipt.LastDigestTime = metav1.NewTime(g.now)
 		return
 	}
 	p.checkWithin(quietPeriod)
 
-	m, since := g.newDigestMessage(), g.status.LastDigestTime.Time
+	m := g.newDigestMessage()
 	m.Digest = g.buildDigest(list, since)
 	switch g.buildPart(func() bool { return g.countEntries(m.Digest, list, since) }) {
 	case partBuilt:
 		p.add(m)
 	case partTooSlow:
 		m.Digest.Omitted = []string{"entryCounts"}
+		setRemovals(m.Digest, removals) // No later digest covers this period.
 		p.add(m)
 	case partUnread:
 		p.LacksMessage = true

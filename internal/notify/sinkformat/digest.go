@@ -38,7 +38,7 @@ type Digest struct {
 	Changes map[candorv1alpha1.EventType]int `json:"changes"`
 	// Entries counts the IDs in the Findings. It is nil for chat, and if Omitted names it.
 	Entries *EntryCounts `json:"entryCounts,omitempty"`
-	// Removals lists the unconfirmed removals since the previous digest, and OmittedRemovals counts the rest. They come with Entries.
+	// Removals lists the unconfirmed removals since the previous digest, and OmittedRemovals counts the rest.
 	Removals        []Removal `json:"unconfirmedRemovals,omitempty"`
 	OmittedRemovals int       `json:"omittedRemovals,omitempty"`
 	// Omitted lists the keys that are missing because Candor could not read the Findings in time.
@@ -61,9 +61,9 @@ type EntryCounts struct {
 type Removal struct {
 	Namespace string `json:"namespace"`
 	Finding   string `json:"finding"`
-	// IDs lists the most severe of the Total.
-	IDs   []string `json:"ids"`
-	Total int      `json:"total"`
+	// IDs lists the most severe of the Total. Both are missing if Candor could not read the Findings in time.
+	IDs   []string `json:"ids,omitempty"`
+	Total int      `json:"total,omitempty"`
 }
 
 // ExhaustedBudget describes the LLM usage of a namespace whose budget is exhausted.
