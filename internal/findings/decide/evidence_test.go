@@ -118,6 +118,29 @@ func TestALaterFixConfirmsNoRemoval(t *testing.T) {
 	g.Expect(c.item("CVE-1").Unconfirmed).To(BeTrue())
 }
 
+func TestASystemEntryEndsTheDoubtAboutAnOpenFinding(t *testing.T) {
+	const library = "CVE-2:HIGH:library"
+	for name, entry := range map[string]string{"selected": "CVE-5:HIGH:tzdata", "below the minimum": "CVE-5:LOW:tzdata"} {
+		t.Run(name, func(t *testing.T) {
+			g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+			c.report(0, onSystem("debian 12", "full", "CVE-1", "CVE-9:LOW:glibc:-", library))
+			c.report(0, onSystem("debian 12", "minimal", library))
+			g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeTrue())
+
+			c.advance(day)
+			c.report(0, onSystem("debian 12", "minimal", library, entry))
+			g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeFalse())
+			g.Expect(c.writesDuring(c.restart)).To(BeZero())
+
+			c.advance(day)
+			c.report(0, onSystem("debian 12", "fixed"))
+			g.Expect(c.finding.Spec.Observed).To(Equal(resolved))
+			g.Expect(c.finding.Spec.Tracking.UnconfirmedRemoval).To(BeFalse())
+			g.Expect(c.item("CVE-1").IsFixed()).To(BeFalse(), "the record of its removal stays")
+		})
+	}
+}
+
 func TestARollbackTakesBackARemovalBesideALibrary(t *testing.T) {
 	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
 	old := onSystem("debian 12", "old", "CVE-1", "CVE-9:LOW:glibc:-", "CVE-2:HIGH:library", "CVE-3:HIGH:library")

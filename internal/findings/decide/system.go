@@ -37,9 +37,25 @@ func (s *step) trackRemoval(next *candorv1alpha1.FindingSpec, v verdict) {
 		tracking.UnconfirmedRemoval = false
 	case v.isUnconfirmed && next.Observed == candorv1alpha1.OutcomeResolved:
 		tracking.UnconfirmedRemoval = true
+	case tracking.UnconfirmedRemoval && s.readsSystemAgain(v):
+		tracking.UnconfirmedRemoval = false
 	case hasNewHistory: // The cache omits the IDs, so only a new history has them.
-		tracking.UnconfirmedRemoval = history.HasUnconfirmedRemoval(after)
+		hasJustRemoved := history.HasGroup(after.Closed, func(g candorv1alpha1.EntryGroup) bool {
+			return g.Unconfirmed && g.ClosedTime.Equal(&after.ChangeTime)
+		})
+		isStillInDoubt := tracking.UnconfirmedRemoval && history.HasUnconfirmedRemoval(after)
+		tracking.UnconfirmedRemoval = hasJustRemoved || isStillInDoubt
 	}
+}
+
+// readsSystemAgain reports whether an open Finding's reports are complete, and each has an entry for a system package. They would then
+// list the removed IDs too.
+func (s *step) readsSystemAgain(v verdict) bool {
+	isComplete := v.outcome == candorv1alpha1.OutcomeStillPresent && v.closeAs != nil && s.gap == nil && len(s.Reports()) > 0
+	return isComplete && !slices.ContainsFunc(s.Reports(), func(r findings.Report) bool {
+		_, isVulnerable := r.VulnerableSystem()
+		return !isVulnerable
+	})
 }
 
 // trackSystem sets next.Tracking.System. The other fields must already have their new values.

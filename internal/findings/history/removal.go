@@ -36,7 +36,16 @@ func EndedUnconfirmed(spec *candorv1alpha1.FindingSpec) bool {
 
 // IsUnconfirmedRemoval reports whether an ID of a Finding has left with its image, without a proof of its fix.
 func IsUnconfirmedRemoval(spec *candorv1alpha1.FindingSpec, d *candorv1alpha1.EntryDates) bool {
-	// An ID that was already stale when its image left has no mark of its own. Neither has one that version 0.15.0 has closed.
-	hasEndedFinding := d.Outcome == candorv1alpha1.OutcomeStale && EndedUnconfirmed(spec)
-	return d.Unconfirmed || hasEndedFinding
+	if d.Unconfirmed {
+		return true
+	}
+	if d.Outcome != candorv1alpha1.OutcomeStale || !EndedUnconfirmed(spec) || spec.History == nil || HasUnconfirmedRemoval(spec.History) {
+		return false
+	}
+
+	// The IDs have no mark of their own if the Finding was already stale when its image left, or if version 0.15.0 has closed them. They
+	// are then the last that became stale. Any earlier ID has left for another reason, such as a withdrawn advisory.
+	return !HasGroup(spec.History.Closed, func(g candorv1alpha1.EntryGroup) bool {
+		return g.Outcome == candorv1alpha1.OutcomeStale && g.ClosedTime.After(d.ClosedTime.Time)
+	})
 }
