@@ -71,6 +71,27 @@ func IsSearchOutdated(u *candorv1alpha1.ImageUpdate) bool {
 	}
 }
 
+// recentSearch is the time in which the images and namespaces that learn of a vulnerability share one list of tags.
+const recentSearch = 5 * time.Minute
+
+// NeedsRecentList reports whether u's fixable vulnerabilities are new to its next search, so that an older list of versions may lack the fix.
+func NeedsRecentList(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.RegistryCheck == nil || IsSearchOutdated(u)
+}
+
+// OldestUsableList returns the time of the oldest list of tags that a search can use now.
+func OldestUsableList(u *candorv1alpha1.ImageUpdate, now time.Time) time.Time {
+	last, recent := u.Status.RegistryCheck, now.Add(-recentSearch)
+	switch {
+	case last == nil, now.Before(last.NextTime.Time): // The inputs are new, or have changed.
+		return recent
+	case NeedsRecentList(u) && last.NextTime.Time.Before(recent):
+		return recent
+	default: // That time can be the end of a minimum age.
+		return last.NextTime.Time
+	}
+}
+
 // companionsHash changes with the fixable vulnerabilities of the release's other images.
 func companionsHash(u *candorv1alpha1.ImageUpdate) string {
 	if u.Status.RegistryCheck == nil {

@@ -5,8 +5,10 @@ package imageupdate
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -68,5 +70,28 @@ func TestASearchIsOutdatedByOtherFixableVulnerabilities(t *testing.T) {
 		u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{FixableHash: "earlier"}
 		test.change(u)
 		NewWithT(t).Expect(IsSearchOutdated(u)).To(Equal(test.want), name)
+	}
+}
+
+func TestNewVulnerabilitiesNeedAListFromTheLastFiveMinutes(t *testing.T) {
+	now := time.Date(2027, 1, 2, 12, 0, 0, 0, time.UTC)
+	check := func(fixable string, overdue time.Duration) *candorv1alpha1.RegistryCheck {
+		return &candorv1alpha1.RegistryCheck{FixableHash: fixable, NextTime: metav1.NewTime(now.Add(-overdue))}
+	}
+	for name, test := range map[string]struct {
+		last        *candorv1alpha1.RegistryCheck
+		maxAge      time.Duration
+		needsRecent bool
+	}{
+		"the first search":              {nil, 5 * time.Minute, true},
+		"a new vulnerability":           {check("earlier", -time.Hour), 5 * time.Minute, true},
+		"one while a search is overdue": {check("earlier", time.Hour), 5 * time.Minute, true},
+		"one as a minimum age ends":     {check("earlier", time.Minute), time.Minute, true},
+		"an overdue search":             {check("current", time.Hour), time.Hour, false},
+	} {
+		g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+		u.Spec.FixableHash, u.Spec.Urgency.Count, u.Status.RegistryCheck = "current", 1, test.last
+		g.Expect(now.Sub(OldestUsableList(u, now))).To(Equal(test.maxAge), name)
+		g.Expect(NeedsRecentList(u)).To(Equal(test.needsRecent), name)
 	}
 }

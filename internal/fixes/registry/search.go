@@ -22,8 +22,6 @@ type Search struct {
 	// Exploits identifies the exploited vulnerabilities of the running image, and is empty if there are none. Their fix may be minutes
 	// old, so the first search for them uses no earlier response.
 	Exploits string
-	// Fixes is like Exploits for all vulnerabilities that have a fix. It is empty unless they are new to the caller.
-	Fixes string
 	// NotBefore is the time of the oldest acceptable response.
 	NotBefore time.Time
 	// IsRequested is true if a user expects the registry's current state.
@@ -45,7 +43,7 @@ func (r *Repository) Join(s Search) time.Time {
 	c.joining.Lock()
 	defer c.joining.Unlock()
 
-	key := r.cacheKey() + " " + s.Running + " " + s.Exploits + " " + s.Fixes
+	key := r.cacheKey() + " " + s.Running + " " + s.Exploits
 	shared, exists := c.searches.Get(key)
 	isCurrent := exists && !shared.started.Before(s.NotBefore) && c.clock.Since(shared.started) < tagsTTL
 	if s.IsRequested || !isCurrent {
@@ -54,7 +52,7 @@ func (r *Repository) Join(s Search) time.Time {
 	}
 	r.search = shared
 
-	if hasNewVulnerabilities := s.Exploits+s.Fixes != "" && !exists; s.IsRequested || hasNewVulnerabilities {
+	if hasNewExploits := s.Exploits != "" && !exists; s.IsRequested || hasNewExploits {
 		r.ForgetTags()
 	}
 	r.ForgetTagsBefore(s.NotBefore)

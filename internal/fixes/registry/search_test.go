@@ -25,7 +25,6 @@ func TestEqualSearchesShareTheRegistrysResponses(t *testing.T) {
 		"an hour later":            {delay: time.Hour, seesTag: true, seesDigest: true},
 		"another running image":    {search: Search{Running: "sha256:2"}, seesDigest: true},
 		"a new exploit":            {search: Search{Exploits: "a"}, seesTag: true, seesDigest: true},
-		"a new vulnerability":      {search: Search{Fixes: "a"}, seesTag: true, seesDigest: true},
 		"a user's request":         {search: Search{IsRequested: true}, seesTag: true, seesDigest: true},
 		"the end of a minimum age": {delay: time.Minute, isDue: true, seesTag: true, seesDigest: true},
 		"other credentials":        {hasCredentials: true, seesTag: true, seesDigest: true},

@@ -72,6 +72,7 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		Expect(t.registry.Requests()).To(Equal(requests), "an unchanged rescan causes no search")
 
 		t.push("1.0.1", "CVE-2099-1")
+		clock.Step(6 * time.Minute) // A newer list of tags is shared.
 		t.registry.SetVulnerabilities(image, imageWith("CVE-2099-1", "CVE-2099-2").Vulnerabilities)
 		t.run(ctx, "web", image)
 		Expect(t.finish(ctx, image, "1.0.1").Status.Advice).To(BeNil())

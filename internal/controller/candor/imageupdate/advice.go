@@ -97,7 +97,9 @@ func (r *Reconciler) adviseWithoutOffer(ctx context.Context, p *progress, owner 
 	}
 	if owner == nil && hasNoBetterImage(p) && imageupdate.IsSearchOutdated(u) {
 		// A scan has held up the search, or has just withdrawn the offer. The fixed tag may exist.
-		p.recheck = lifecycle.Earliest(p.recheck, time.Second)
+		if !imageupdate.IsScanRunning(u) { // The end of a scan causes the next reconciliation.
+			p.recheck = lifecycle.Earliest(p.recheck, time.Second)
+		}
 		return nil, nil
 	}
 	needs, err := r.readNeeds(ctx, u)

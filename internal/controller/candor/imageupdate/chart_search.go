@@ -222,7 +222,7 @@ func freshnessFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
 	switch {
 	case isSearchRequested(u, settings):
 		return charts.Current
-	case imageupdate.AwaitsFixForNewExploit(u, now):
+	case imageupdate.AwaitsFixForNewExploit(u, now), imageupdate.NeedsRecentList(u):
 		return charts.Recent
 	default:
 		return charts.Shared

@@ -24,8 +24,6 @@ import (
 
 const (
 	searchTimeout = 90 * time.Second
-	// recentSearch is the time in which the namespaces that learn of an exploit share one search.
-	recentSearch = 5 * time.Minute
 	// maxResolvedTags limits the requests for tags that turn out to be duplicates, deleted or refused.
 	maxResolvedTags = imageupdate.MaxTags + 3
 )
@@ -42,16 +40,8 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 
-	shared := registry.Search{Running: u.Spec.Image.Digest, Exploits: u.Spec.Urgency.ExploitsHash, IsRequested: hasChanged}
-	if last == nil || imageupdate.IsSearchOutdated(u) {
-		shared.Fixes = imageupdate.SearchedFixes(u)
-	}
-	switch {
-	case last == nil:
-	case now.Before(last.NextTime.Time): // the inputs have changed
-		shared.NotBefore = now.Add(-recentSearch)
-	default: // that time can be the end of a minimum age
-		shared.NotBefore = last.NextTime.Time
+	shared := registry.Search{
+		Running: u.Spec.Image.Digest, Exploits: u.Spec.Urgency.ExploitsHash, NotBefore: imageupdate.OldestUsableList(u, now), IsRequested: hasChanged,
 	}
 
 	var found search
