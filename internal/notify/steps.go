@@ -170,13 +170,18 @@ func (c chatPlanner) addPullRequests(m *Message, ready []*nextstep.Update, follo
 }
 
 // addUndeployed adds to a digest the merged fixes that a person must deploy. A step has a RolloutKey only in that case, and the steps that
-// one action deploys have the same key, so they count once.
+// one action deploys have the same key, so they count once. An update with an alarm counts as failed instead, because it was deployed.
 func (c chatPlanner) addUndeployed(m *Message) {
-	var undeployed []nextstep.Step
+	var failed, undeployed []nextstep.Step
 	for i := range c.Updates {
 		u := &c.Updates[i]
 		step := nextstep.Of(u)
-		if step.RolloutKey() != "" && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsUpdate(u) {
+		switch {
+		case u.Status.State == candorv1alpha1.UpdateObsolete, !c.selectsUpdate(u):
+			// The update is not for this digest.
+		case step.Alarm != nil:
+			failed = append(failed, step)
+		case step.RolloutKey() != "":
 			undeployed = append(undeployed, step)
 		}
 	}
@@ -184,8 +189,13 @@ func (c chatPlanner) addUndeployed(m *Message) {
 		return cmp.Or(cmp.Compare(a.RolloutKey(), b.RolloutKey()), cmp.Compare(a.Summary, b.Summary))
 	})
 	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.RolloutKey() == b.RolloutKey() })
-	m.Overview.Undeployed = len(undeployed)
-	for _, step := range undeployed[:min(len(undeployed), maxSteps)] {
+	m.Overview.Failed, m.Overview.Undeployed = len(failed), len(undeployed)
+
+	slices.SortFunc(failed, func(a, b nextstep.Step) int {
+		return cmp.Or(a.Alarm.StartTime.Compare(b.Alarm.StartTime.Time), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Summary, b.Summary))
+	})
+	steps := slices.Concat(failed, undeployed)
+	for _, step := range steps[:min(len(steps), maxSteps)] {
 		if todo := (sinkformat.Todo{Update: &step}); !slices.ContainsFunc(m.Steps, todo.IsSame) {
 			m.Steps = append(m.Steps, todo)
 		}

@@ -62,6 +62,20 @@ func TestOnlyAMergedFixThatNeedsAPersonIsInTheDigest(t *testing.T) {
 	s.Expect(strings.Count(s.lastText(), "argocd app sync argocd/web")).To(Equal(1))
 }
 
+func TestADigestCallsAnOutageNoUndeployedFix(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	u := withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7)
+	crashed(&u)
+	wentDown(&u.Status.Rollouts[0])
+	s.target.setUpdates(u)
+	s.deliver()
+
+	s.release("web")
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(And(match.Substrings("Digest for team-a: 1 failed update; ", "is down"), Not(ContainSubstring("not deployed"))))
+}
+
 func TestADigestDoesNotCutOffWhatAnUpdateAdds(t *testing.T) {
 	s := newChannel(t, []string{backlog})
 	s.target.DigestInterval = day

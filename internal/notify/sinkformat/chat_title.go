@@ -97,6 +97,9 @@ func (m Message) stepTopics() []topic {
 	if len(withdrawals) > 0 {
 		topics = append(topics, topic{text: findings.FormatCount(len(withdrawals), "proposal") + " withdrawn"})
 	}
+	if m.Overview != nil && m.Overview.Failed > 0 {
+		topics = append(topics, topic{text: findings.FormatCount(m.Overview.Failed, "failed update")})
+	}
 	if m.Overview != nil && m.Overview.Undeployed > 0 {
 		topics = append(topics, topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"})
 	}

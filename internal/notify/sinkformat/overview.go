@@ -40,6 +40,8 @@ type Overview struct {
 	PullRequests int
 	// StuckPullRequests is the number of open pull requests that need more than a merge, for example because a check has failed.
 	StuckPullRequests int
+	// Failed is the number of updates with which a workload has an alarm.
+	Failed int
 	// Undeployed is the number of merged fixes that are not deployed without a person.
 	Undeployed int
 	// Warnings holds the pull requests of other tools that should not be merged, and that no step names.
