@@ -291,7 +291,10 @@ func assignTasks(rows []*UpdateRow, index nextstep.Index, selected []*candorv1al
 // scan, the step still asks for the update, and only the Finding shows that the container runs another image.
 func (r *UpdateRow) DescribeMissingProof() string {
 	for _, f := range r.Findings {
-		if f.Spec.ObservedReason != "" {
+		// An alarm's step already has the cause, and firmer advice.
+		alarm, source := r.Alarm, f.Spec.Source
+		hasAlarm := alarm != nil && alarm.Namespace == f.Namespace && alarm.Kind == source.Kind && alarm.Name == source.Name
+		if f.Spec.ObservedReason != "" && !hasAlarm {
 			return fmt.Sprintf("%s/%s/%s: %s", f.Namespace, f.Spec.Source.Kind, f.Spec.Source.Name, f.Spec.ObservedReason)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/test/support/ready"
 )
 
@@ -79,4 +80,15 @@ func TestARowIsReadyOnlyUntilItsEvidenceEnds(t *testing.T) {
 		noon.Add(15*time.Minute).Format(time.RFC3339)))
 
 	g.Expect(ListUpdates(updates, selected, row.ReadyUntil)).To(HaveExactElements(And(HaveField("Reason", "Unconfirmed"), HaveField("Commit", ""))))
+}
+
+func TestAnAlarmReplacesTheMissingProofOfItsWorkload(t *testing.T) {
+	g, f := NewWithT(t), newFinding("web", "HIGH")
+	f.Spec.ObservedReason = "No Pod with the new image is ready."
+	row := UpdateRow{Findings: []*candorv1alpha1.Finding{&f}}
+	row.Alarm = &rollout.Alarm{Alarm: candorv1alpha1.Alarm{Namespace: f.Namespace, Kind: f.Spec.Source.Kind, Name: "other"}}
+	g.Expect(row.DescribeMissingProof()).To(ContainSubstring(f.Spec.ObservedReason))
+
+	row.Alarm.Name = f.Spec.Source.Name
+	g.Expect(row.DescribeMissingProof()).To(BeEmpty())
 }
