@@ -179,6 +179,9 @@ func TestAnOutageIsNewsAfterAFailureAndOutlastsTheRevert(t *testing.T) {
 		p.Expect(p.hear()).To(BeEmpty())
 		u.Status.Rollouts[0].EndTime = metav1.NewTime(noon.Add(time.Hour))
 		p.Expect(p.hear()).To(BeEmpty())
+
+		u.Status.Rollouts[0].OutageTime = metav1.Time{}
+		p.Expect(p.hear()).To(ContainSubstring("its outage has ended"))
 	}
 }
 

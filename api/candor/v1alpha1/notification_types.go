@@ -252,7 +252,7 @@ type Alarm struct {
 	StuckPod string `json:"stuckPod,omitempty"`
 
 	// startTime is the time since which the workload is down, or else the time of its failure.
-	// +optional
+	// +required
 	StartTime metav1.Time `json:"startTime,omitzero"`
 }
 

@@ -44,6 +44,9 @@ func DescribeEnd(a candorv1alpha1.Alarm, end rollout.End) Sentences {
 	}
 
 	words := endPredicates[end]
+	if end == rollout.EndReplaced && a.Down {
+		words[1] = ", and its outage has ended."
+	}
 	return say(RoleAction, nameWorkload(a), own(words[0]), quote(a.Version), own(words[1]))
 }
 

@@ -107,7 +107,7 @@ func explainWait(result *candorv1alpha1.StagingResult, place string) string {
 	case result.ReviewTime.IsZero():
 		return "Staging has not proven this version, and is trying another one first."
 	default:
-		return "Staging neither runs this version nor has an update to it. Deploy it there."
+		return "Staging does not run this version, and no update there is about to deploy it. Deploy it there."
 	}
 }
 

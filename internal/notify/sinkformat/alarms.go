@@ -158,6 +158,8 @@ func (a Alarm) headline() string {
 		return "The alarm has ended for the remaining workloads"
 	case a.End == rollout.EndRecovered:
 		return workload + " has recovered with " + a.Version
+	case a.Down && (a.End == rollout.EndReplaced || a.End == rollout.EndServing):
+		return workload + " is no longer down"
 	case a.End != "":
 		return workload + " no longer has an alarm for " + a.Version
 	case a.Down:
