@@ -45,7 +45,7 @@ that a workload runs, the command also searches the workload's Finding.
 
 - Each word of an argument must be part of an ID, a package, a version, an
   image, a workload, a container or a namespace. A part of an ID needs at least
-  four characters.
+  four characters. In NAME@VERSION, the name can be a part too.
 - Several arguments, or terms with commas between them, are alternatives. The
   words next to a whole ID are ignored, as are those of a sentence or a title
   with an ID, and a notice says so.

@@ -141,3 +141,13 @@ func TestARevertedPackageHasTheVersionThatItReallyIs(t *testing.T) {
 		g.Expect(isInstalled).To(Equal(want), text)
 	}
 }
+
+func TestAVersionCanFollowAPartOfAName(t *testing.T) {
+	o := Occurrence{Image: "solr:8.11.0", ID: xz, Package: "org.apache.logging.log4j:log4j-core", Installed: "2.14.1"}
+	for text, want := range map[string]bool{
+		"log4j@2.14.1": true, "log4j@2.14": true, "log4@2.14": true, "log4j-2.14.1.jar": true, "pkg:maven/log4j@2.14.1": true, "solr@8.11": true,
+		"log4j@2.1": false, "log4j@2.17.1": false, "logback@2.14.1": false, "pkg:maven/log4@2.14.1": false, "solr@9": false,
+	} {
+		NewWithT(t).Expect(ParseQuery(text).MatchesOccurrence(o)).To(Equal(want), text)
+	}
+}

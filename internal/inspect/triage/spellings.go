@@ -119,6 +119,9 @@ func listSpellings(term string) []string {
 	if name := imagename.Shorten(term); imagename.IsDockerHub(registry) && name != "" {
 		return []string{term, "docker.io/" + name, "docker.io/library/" + name}
 	}
+	if pinned := pinnedPackage.FindStringSubmatch(term); pinned != nil && pinned[2] == "@" { // the name can be an image's, as in nginx@1.27
+		return []string{term, pinned[1] + ":" + pinned[3]}
+	}
 	parts := strings.Split(term, "/")
 	// The term can be KIND/NAME or NAMESPACE/KIND/NAME, with a short kind as in deploy/web.
 	if i := len(parts) - 2; i >= 0 && ParseKind(parts[i]) != "" {
@@ -146,13 +149,22 @@ func parsePackage(field string) candorv1alpha1.VEXPackage {
 }
 
 // isPackage reports whether p, in lowercase, names an entry's package. A search must miss nothing, so it accepts more than a Suppression
-// does: the start of a version, and any type for an entry without one.
+// does: the start of a version, any type for an entry without one, and a part of a name before a version.
 func isPackage(p candorv1alpha1.VEXPackage, e findings.Entry) bool {
 	if known := e.Ecosystem.String(); p.Type != "" && known != "" && p.Type != known {
 		return false
 	}
 	isAnyName := p.Type != "" && p.Name == suppression.AnyName
-	return (isAnyName || isSameName(p.Name, e.Package)) && startsWithVersion(e.Installed, p.Version)
+	return (isAnyName || isSameName(p.Name, e.Package) || isPartOfName(p, e.Package)) && startsWithVersion(e.Installed, p.Version)
+}
+
+// isPartOfName lets log4j@2.14.1 find log4j-core, as log4j does. SelectUnknown accepts that name, so a miss would be an all-clear. In a
+// package URL, the part must consist of whole words.
+func isPartOfName(p candorv1alpha1.VEXPackage, name string) bool {
+	if p.Version == "" || p.Name == "" || !containsFold(name, p.Name) {
+		return false
+	}
+	return p.Type == "" || containsWord(strings.ToLower(name), p.Name)
 }
 
 // isSameName ignores the separators in a name, and a Maven group that only one of the names has.
