@@ -297,6 +297,11 @@ func newRangeError(text string) error {
 	return fmt.Errorf("%s is a range or an invalid version: specify each version or its start, as in xz@5.6.0,xz@5.6.1 or xz@5.6", quoteStart(text))
 }
 
+func newNicknameError(name string) error {
+	return fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
+		"another ecosystem before it", quoteStart(name))
+}
+
 func newSeparatorError(text string) error {
 	return fmt.Errorf("%s is not one package: separate packages with a comma or a line break", quoteStart(text))
 }
@@ -313,8 +318,7 @@ func (e *packageEntry) hasVersion() bool {
 // read sets the readings. Each of several names can be the package, and the other words then describe it or its container.
 func (e *packageEntry) read(isList bool) error {
 	if name := strings.Join(e.names, "-"); nickname.MatchString(name) && e.ecosystem == findings.EcosystemUnknown {
-		return fmt.Errorf("%s names a vulnerability: specify the package that its advisory names. For a package of that name, put npm: or "+
-			"another ecosystem before it", quoteStart(name))
+		return newNicknameError(name)
 	}
 
 	words := e.listWords()
@@ -333,6 +337,9 @@ func (e *packageEntry) read(isList bool) error {
 		firstErr = cmp.Or(firstErr, err)
 		for _, w := range readings {
 			w.onlyIn = cmp.Or(w.ecosystem, e.ecosystem)
+			if w.onlyIn == findings.EcosystemUnknown && nickname.MatchString(w.name) { // the word had a version
+				return newNicknameError(w.name)
+			}
 			w.wordsBefore, w.wordsAfter = words[:i], words[i+1:]
 			e.readings = append(e.readings, &w)
 		}

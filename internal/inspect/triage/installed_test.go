@@ -169,7 +169,7 @@ func TestAPackageQueryRejectsWhatItDoesNotUnderstand(t *testing.T) {
 		"words after a version": {"ws 8.1 and 8.17.0 (yanked)", "ws 8.1, 8.17.0 ADV-1001\n", "5.6.0 xz"},
 		"not a package":         {"xz[5.6.0]"},
 		"several names":         {"npm,ws,8.17.0"},
-		"its advisory":          {"Log4Shell", "Shai-Hulud", "Shai Hulud", "xz,heartbleed"},
+		"its advisory":          {"Log4Shell", "Shai-Hulud", "Shai Hulud", "xz,heartbleed", "log4shell@2.14.1", "shai-hulud-2.0", "Log4Shell:2.14\n"},
 		"use -f":                {"packages.txt"},
 		"line 3: ":              {"# list\nws@8.17.0\nxz<5.6.2"},
 	} {
