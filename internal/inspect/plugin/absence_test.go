@@ -242,3 +242,13 @@ func TestTopListsWhatIsOverdue(t *testing.T) {
 	output, _ := s.run(t, "top", "--overdue", "-A")
 	g.Expect(output).To(And(MatchRegexp("StatefulSet/late .*"+latestID+" +overdue by 13d"), Not(MatchRegexp("in-time|also in"))))
 }
+
+func TestAVerdictNamesOnlyTheTermsThatWereSearched(t *testing.T) {
+	g, s := NewWithT(t), newRHACSNamespace(t)
+	startCentral(t, rhacsserver.NoFault, "production")
+	g.Expect(s.runSearch(t, "CVE-2020-0001 zlib")).To(And(ContainSubstring("\nCVE-2020-0001 was not found"), Not(ContainSubstring("zlib"))))
+	g.Expect(s.runSearch(t, "CVE-2020-0001 zlib,xz 9.9")).To(ContainSubstring("\nCVE-2020-0001,xz 9.9 was not found"))
+
+	output, _ := s.run(t, "cve", "CVE-2020-0001 zlib", "-n=team-a", "-o=json")
+	g.Expect(output).To(MatchRegexp(`"warnings": \[\s*"The words next to an ID were not searched`))
+}

@@ -172,8 +172,9 @@ func (o *options) searchVulnerabilities(cmd *cobra.Command, filenames, args, con
 				g.add([]string{triage.DescribeUnknownName(name)})
 			}
 		}
-		if notice := parsed.DescribeIgnoredWords(); notice != "" {
-			printLine(cmd.ErrOrStderr(), "%s", notice)
+		if result.notice = parsed.DescribeIgnoredWords(); result.notice != "" {
+			printLine(cmd.ErrOrStderr(), "%s", result.notice)
+			text = query.DescribeTerms()
 		}
 		return o.printSearch(cmd, result, text, query, g)
 	}))
@@ -191,6 +192,8 @@ type searchResult struct {
 	aliases     triage.Aliases
 	// unknownNames holds the words of the search that nothing has. It is complete only if there are no items.
 	unknownNames []string
+	// notice is set if a part of the text was not searched. The search for the rest can still be complete.
+	notice string
 
 	// updates holds the updates that remove any of the items, and updateGaps lists the reasons why some may be missing.
 	updates    []clusterUpdate
@@ -329,9 +332,13 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 	defer printWarnings(cmd, incompleteHistory, r.historyGaps)
 	defer printWarnings(cmd, "", r.updateGaps)
 	if o.output != "" {
-		gaps := g.listSearchGaps()
+		warnings := g.listSearchGaps()
+		isComplete := len(warnings) == 0
+		if r.notice != "" {
+			warnings = append(warnings, r.notice)
+		}
 		return g.printJSON(w, map[string]any{
-			"items": r.items, "complete": len(gaps) == 0, "warnings": gaps, "fixed": r.fixed, "historyGaps": r.historyGaps,
+			"items": r.items, "complete": isComplete, "warnings": warnings, "fixed": r.fixed, "historyGaps": r.historyGaps,
 			"vulnerabilities": matches, "total": total, "owners": owners, "updates": r.updates, "updateGaps": r.updateGaps,
 		})
 	}

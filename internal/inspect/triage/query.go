@@ -116,6 +116,25 @@ func (q Query) DescribeIgnoredWords() string {
 	}
 }
 
+// DescribeTerms returns the IDs and the other terms that WithIDsAlone keeps, with commas between them.
+func (q Query) DescribeTerms() string {
+	texts := q.IDs()
+	for _, t := range q.terms {
+		if len(t.ids) > 0 {
+			continue
+		}
+
+		typed := make([]string, len(t.words))
+		for i, w := range t.words {
+			typed[i] = w.spellings[0]
+		}
+		if text := strings.Join(typed, " "); !containsID(text) {
+			texts = append(texts, text)
+		}
+	}
+	return strings.Join(texts, ",")
+}
+
 // WithIDsAlone returns q without the words next to its whole IDs. The cve command and the search page use it, so "CVE-2024-3094 xz" finds
 // exactly the containers that have the ID. In the filter of a list, the words narrow the result instead.
 func (q Query) WithIDsAlone() Query {
