@@ -50,6 +50,10 @@ var (
 	invisible = regexp.MustCompile(`\p{Cf}`)
 	// decoration matches what a line of a list has besides its entry: a bullet or a number, a comment, or a rule.
 	decoration = regexp.MustCompile(`^\s*([-*+•]|\d+[.)])\s|(^|\s)#.*|^[-=\s]+$`)
+	// heading matches the end of a line such as "Go:", whose word would otherwise be read as a package.
+	heading = regexp.MustCompile(`:[\s\p{Pe}\p{Pf}"'_\x60]*$`)
+	// partOfEntry matches a line with columns or a version. Skipping it could hide a package.
+	partOfEntry = regexp.MustCompile(`[|,;\t]|\d\.\d`)
 	// entrySeparator matches what stands between entries, or between the versions of one entry.
 	entrySeparator = regexp.MustCompile(`[,;]|\|\||\s(and|or|&)\s`)
 	// looseOperator matches the sign before a version, if a space follows it.
@@ -122,8 +126,12 @@ func readList(text string) ([]*packageEntry, error) {
 			continue
 		}
 
-		own, err := readLine(decoration.ReplaceAllString(lines[n], ""), true)
+		line := decoration.ReplaceAllString(lines[n], "")
+		own, err := readLine(line, true)
 		if err != nil {
+			if !partOfEntry.MatchString(strings.TrimSpace(line)) {
+				err = fmt.Errorf(`%w; if the line names no package, start it with "# "`, err)
+			}
 			return nil, newLineError(n, err)
 		}
 		entries, n = append(entries, own...), n+1
@@ -133,11 +141,15 @@ func readList(text string) ([]*packageEntry, error) {
 
 // newLineError names the line with an index.
 func newLineError(index int, err error) error {
-	return fmt.Errorf(`line %d: %w; to skip the line, start it with "# "`, index+1, err)
+	return fmt.Errorf("line %d: %w", index+1, err)
 }
 
 // readLine returns the entries of a line that is not in a table.
 func readLine(line string, isList bool) ([]*packageEntry, error) {
+	if isList && heading.MatchString(line) {
+		return nil, fmt.Errorf("%s ends with a colon, like a heading: remove the colon after a package", quoteStart(line))
+	}
+
 	items, err := splitItems(looseCVE.ReplaceAllString(line, "CVE-$1-$2"))
 	if err != nil {
 		return nil, err

@@ -179,6 +179,9 @@ func (h header) readName(cells []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if strings.TrimSpace(strings.Join(items, "")) == "" {
+		return "", errors.New("the row has no name: repeat the package's name in each of its rows")
+	}
 	if len(items) != 1 || len(strings.Fields(items[0])) != 1 {
 		return "", fmt.Errorf("the cell %s is not one name: give each package its own row", quoteStart(strings.Join(items, ",")))
 	}
@@ -352,7 +355,7 @@ func (t *table) read() ([]*packageEntry, error) {
 		if h.columns == nil || isWholeHeader {
 			h = next
 			if err := h.check(); err != nil {
-				return nil, fmt.Errorf("line %d: %w", r.index+1, err)
+				return nil, newLineError(r.index, err)
 			}
 			continue
 		}
@@ -365,7 +368,7 @@ func (t *table) read() ([]*packageEntry, error) {
 	}
 
 	if len(entries) == 0 {
-		return nil, newLineError(t.start, errors.New("the table has a header, but no rows"))
+		return nil, newLineError(t.start, errors.New("the table has a header, but no rows: add them, or put each package on its own line"))
 	}
 	return entries, nil
 }

@@ -55,10 +55,11 @@ var unclearTables = map[string][]string{
 		"Package,Version\nws,8.17.0 (yanked)", "Package,Version\nws,-", "Package,Version\nws,< 8.18", "Package,Version\nws,8.1 to 8.17",
 		"Package,Version\nws,\"[8.1,8.18]\"", "Ecosystem,Package,Version\ndeb,xz-utils,5.6.0-5.6.1",
 	},
-	"but no rows":        {"ws@8.17.0\npkg, xz"},
-	"not one name":       {"Package,Version\n,8.17.0", "Package,Version\nws xz,8.17.0", "Package,Version\n\"ws, xz\",8.17.0"},
-	"start of the name":  {"Namespace,Name,Version\nctrl,tinycolor,4.1.1", "Org,Name,Version\nctrl,tinycolor,4.1.1", "Owner,Name,Version\n@ctrl,tinycolor,4.1.1"},
-	"remove --installed": {"Type,Name,Version\ndocker image,shop/web,1.0", "Name,Version\nCVE-2026-1234,1.0"},
+	"repeat the package's name": {"Package,Version\n,8.17.0", "| Package | Version |\n|-|-|\n| @ctrl/tinycolor | 4.1.1 |\n| | 4.1.2 |"},
+	"but no rows":               {"ws@8.17.0\npkg, xz"},
+	"not one name":              {"Package,Version\nws xz,8.17.0", "Package,Version\n\"ws, xz\",8.17.0"},
+	"start of the name":         {"Namespace,Name,Version\nctrl,tinycolor,4.1.1", "Org,Name,Version\nctrl,tinycolor,4.1.1", "Owner,Name,Version\n@ctrl,tinycolor,4.1.1"},
+	"remove --installed":        {"Type,Name,Version\ndocker image,shop/web,1.0", "Name,Version\nCVE-2026-1234,1.0"},
 }
 
 func nameMatches(matches []Installation) []string {
@@ -79,8 +80,20 @@ func TestATableIsReadByItsHeader(t *testing.T) {
 func TestAnUnclearTableIsRefused(t *testing.T) {
 	for want, texts := range unclearTables {
 		for _, text := range texts {
-			NewWithT(t).Expect(ParsePackageQuery(text)).Error().To(MatchError(ContainSubstring(want)), text)
+			NewWithT(t).Expect(ParsePackageQuery(text)).Error().To(MatchError(And(ContainSubstring(want), Not(ContainSubstring(`"# "`)))), text)
 		}
+	}
+}
+
+func TestAHeadingIsNeverAnEntry(t *testing.T) {
+	for _, line := range []string{"npm:", "Go:", "- Go: \r", "`Go:`", "Go: # modules", "Affected packages:"} {
+		NewWithT(t).Expect(ParsePackageQuery(line+"\nws@8.17.0")).Error().To(MatchError(MatchRegexp(`^line 1: .*colon.*"# "$`)), line)
+	}
+}
+
+func TestNoErrorAdvisesToSkipARowOrAVersion(t *testing.T) {
+	for _, line := range []string{"| | 4.1.2 |", "4.1.2", "xz<5.6.2", "Paket,Fassung"} {
+		NewWithT(t).Expect(ParsePackageQuery("ws@8.17.0\n"+line)).Error().To(MatchError(Not(ContainSubstring(`"# "`))), line)
 	}
 }
 
