@@ -48,6 +48,8 @@ type packageEntry struct {
 
 var (
 	invisible = regexp.MustCompile(`\p{Cf}`)
+	// markdownLink matches a link and the character before it. One that is attached to a word is a footnote, and not a part of that word.
+	markdownLink = regexp.MustCompile(`(^|[\s|,;*"])\[([^\[\]\n]+)\]\((?:https?://|[./#])[^()\s|]*\)`)
 	// decoration matches what a line of a list has besides its entry: a bullet or a number, a comment, or a rule.
 	decoration = regexp.MustCompile(`^\s*([-*+•]|\d+[.)])\s|(^|\s)#.*|^[-=\s]+$`)
 	// heading matches the end of a line such as "Go:", whose word would otherwise be read as a package.
@@ -77,6 +79,7 @@ var (
 // nothing has would read as an all-clear.
 func ParsePackageQuery(text string) (PackageQuery, error) {
 	text = invisible.ReplaceAllString(restoreAtSigns(text), "")
+	text = markdownLink.ReplaceAllString(text, "$1$2")
 
 	var entries []*packageEntry
 	var err error

@@ -43,6 +43,7 @@ var columnTitles = []struct {
 	{nameColumn, regexp.MustCompile(`^` + affectedWord + `?(((package|pkg|module|component|artifact|crate|gem)s?|library|libraries)(names?)?|names?|purl)$`)},
 	{scopeColumn, regexp.MustCompile(`^(package|pkg|npm)?(scope|namespace|group|org|organi[sz]ation)$`)},
 	{versionsColumn, regexp.MustCompile(`^` + affectedWord + `?(package|pkg)?versions?` + affectedWord + `?$`)},
+	{versionsColumn, regexp.MustCompile(`^affected$`)},
 	{otherColumn, regexp.MustCompile(`^(first|last|latest|min|minimum)?(benign|clean|fix|fixed|good|latest|patched|safe|unaffected)(in)?versions?$`)},
 	{unclearColumn, regexp.MustCompile(`version`)},
 	{ecosystemColumn, regexp.MustCompile(`^(package|pkg|artifact)?(ecosystem|manager|registry|type)$`)},
@@ -108,20 +109,22 @@ func (h header) count(columns ...column) int {
 func (h header) check() error {
 	switch {
 	case h.count(nameColumn) != 1:
-		return h.newError("the names", "Package")
+		return h.newError("the names", "Package", nameColumn)
 	case h.count(versionsColumn) > 1, h.count(unclearColumn) > 0:
-		return h.newError("the affected versions", "Versions")
+		return h.newError("the affected versions", "Versions", versionsColumn, unclearColumn)
 	default:
 		return nil
 	}
 }
 
-func (h header) newError(content, title string) error {
+// newError names the columns with the meanings of the candidates if there are several, and otherwise all columns.
+func (h header) newError(content, title string, candidates ...column) error {
 	const maxNamed = 12
 
 	var quoted []string
-	for _, text := range h.titles {
-		if strings.TrimSpace(text) != "" {
+	namesAll := h.count(candidates...) < 2
+	for i, text := range h.titles {
+		if strings.TrimSpace(text) != "" && (namesAll || slices.Contains(candidates, h.columns[i])) {
 			quoted = append(quoted, quoteStart(text))
 		}
 	}
@@ -351,7 +354,8 @@ func (t *table) read() ([]*packageEntry, error) {
 
 		// Several files can have been joined, so a later row can be a header too.
 		next := newHeader(r.cells)
-		isWholeHeader := next.count(nameColumn) > 0 && next.count(versionsColumn) > 0
+		namesVersions := strings.Contains(strings.ToLower(strings.Join(r.cells, ",")), "version") // "affected" can be a row's status
+		isWholeHeader := next.count(nameColumn) > 0 && next.count(versionsColumn) > 0 && namesVersions
 		if h.columns == nil || isWholeHeader {
 			h = next
 			if err := h.check(); err != nil {
