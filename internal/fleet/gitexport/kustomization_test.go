@@ -27,11 +27,12 @@ func TestAnExistingKustomizationLosesNothing(t *testing.T) {
 		"invalid YAML":             {stored: "resources: [", refusal: "correct the file"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			extended, err := exportAll(t, options, newCopy(newLive("logs", "x { }"))).ExtendKustomization([]byte(test.stored))
+			extended, paths, err := exportAll(t, options, newCopy(newLive("logs", "x { }"))).ExtendKustomization([]byte(test.stored))
 			if test.refusal != "" {
 				NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.refusal)))
 			} else {
 				NewWithT(t).Expect(string(extended), err).To(Equal(test.want))
+				NewWithT(t).Expect(len(paths) > 0).To(Equal(test.want != test.stored))
 			}
 		})
 	}

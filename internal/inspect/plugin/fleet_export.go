@@ -47,9 +47,12 @@ that discoveries have imported into a namespace. The directory gets:
 
 The command warns about each file whose pipeline another tool manages, and each
 line that looks like a password or token. It can miss a secret with an unusual
-name. It writes nothing if the import is incomplete, if a manifest would replace
-an unrelated Pipeline, or if an existing file differs. It never deletes a file,
-and changes nothing in the cluster.`,
+name. It writes nothing if the import is incomplete, or if a manifest would
+replace an unrelated Pipeline. It never deletes a file, and changes nothing in
+the cluster.
+
+To add later pipelines, run the command again. It keeps and names the manifests
+that differ, and names each file that it adds to kustomization.yaml.`,
 		Example: "  kubectl candor fleet export fleet -n imported",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			export, err := o.readFleetExport(cmd.Context(), options)
@@ -62,7 +65,8 @@ and changes nothing in the cluster.`,
 	cmd.Flags().StringVar(&options.PipelineNamespace, "pipeline-namespace", "pipelines", "Namespace of the exported Pipelines")
 	cmd.Flags().BoolVar(&options.IgnoresNameScope, "ignore-name-scope", false,
 		"Keep the pipelines' names although CANDOR_PIPELINE_NAME_SCOPE is set")
-	cmd.Flags().BoolVar(&overwrites, "overwrite", false, "Replace the files that differ, including your edits")
+	cmd.Flags().BoolVar(&overwrites, "overwrite", false,
+		"Replace the manifests that differ. This restores the passwords that you replaced, and undoes fleet finish.")
 	return cmd
 }
 
@@ -134,7 +138,8 @@ func readFleetResources(ctx context.Context, c resourceReader, add func(metav1.O
 }
 
 func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Export, overwrites bool) error {
-	if err := keepKustomization(directory, export); err != nil {
+	added, err := keepKustomization(directory, export)
+	if err != nil {
 		return err
 	}
 	existing, err := listManifests(directory)
@@ -143,10 +148,10 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 	}
 	leftovers := sets.New(existing...)
 
-	// All files are compared first, so that a refusal leaves no mixture of two exports.
 	outdated := map[string][]byte{}
-	var differing []string
-	for _, file := range export.Files {
+	var updated int
+	var aboutDirectory []string
+	for i, file := range export.Files {
 		path := filepath.Join(directory, file.Path)
 		leftovers.Delete(path)
 
@@ -155,21 +160,30 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 			outdated[path] = file.Data
 		case err != nil:
 			return err
-		case !bytes.Equal(stored, file.Data):
-			outdated[path], differing = file.Data, append(differing, path)
+		case bytes.Equal(stored, file.Data):
+		case overwrites, file.Path == gitexport.KustomizationFile: // the Kustomization has lost nothing
+			outdated[path] = file.Data
+			updated++
+		default:
+			// The warnings about the exported text do not apply to the stored one.
+			export.Files[i].SecretLines, export.Files[i].DefeatsKustomize = nil, false
+			if warning := describeKeptManifest(path, file, stored); warning != "" {
+				aboutDirectory = append(aboutDirectory, warning)
+			}
 		}
 	}
-	if len(differing) > 0 && !overwrites {
-		return fmt.Errorf("nothing was written, because these files differ from the export: %s. "+
-			"Export into another directory, or add --overwrite to replace them", wording.Join(differing))
+
+	// A manifest that the user has deleted cannot be distinguished from a new one.
+	for _, path := range added {
+		aboutDirectory = append(aboutDirectory, fmt.Sprintf("%s was added to %s. If you had removed it on purpose, delete the file and its line.",
+			filepath.Join(directory, path), gitexport.KustomizationFile))
+	}
+	for _, path := range sets.List(leftovers) {
+		aboutDirectory = append(aboutDirectory, fmt.Sprintf("%s is not part of this export. If it is obsolete, %s.", path, omitManifest))
 	}
 
 	// The warnings come first, because a failure can leave some of the files behind.
-	warnings := describeFleetWarnings(directory, export)
-	for _, path := range sets.List(leftovers) {
-		warnings = append(warnings, fmt.Sprintf("%s is not part of this export. If it is obsolete, %s.", path, omitManifest))
-	}
-	printWarnings(cmd, "", warnings)
+	printWarnings(cmd, "", append(describeFleetWarnings(directory, export), aboutDirectory...))
 
 	if err := writeManifests(outdated); err != nil {
 		return err
@@ -177,9 +191,9 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 	out := fitTerminal(cmd.OutOrStdout())
 	printLine(out, "Exported %s and the attributes of %s to %s.",
 		wording.Count(export.Pipelines, "pipeline"), wording.Count(export.Collectors, "collector"), directory)
-	if len(outdated) < len(export.Files) || len(differing) > 0 {
-		printLine(out, "Of %s, %d were new, %d replaced and %d unchanged.",
-			wording.Count(len(export.Files), "file"), len(outdated)-len(differing), len(differing), len(export.Files)-len(outdated))
+	if created := len(outdated) - updated; created < len(export.Files) {
+		printLine(out, "Of %s, %d were new, %d updated and %d unchanged.",
+			wording.Count(len(export.Files), "file"), created, updated, len(export.Files)-len(outdated))
 	}
 	for _, sentence := range export.Skipped {
 		printLine(out, "%s", sentence)
@@ -187,23 +201,38 @@ func writeFleetExport(cmd *cobra.Command, directory string, export *gitexport.Ex
 	return nil
 }
 
-// keepKustomization replaces the export's Kustomization with an extension of the directory's own, if that exists.
-func keepKustomization(directory string, export *gitexport.Export) error {
+// describeKeptManifest returns the warning about a stored manifest that differs from the exported one. It is empty if only fleet finish has
+// changed a manifest without secrets.
+func describeKeptManifest(path string, file gitexport.File, stored []byte) string {
+	finished, err := gitexport.Finish(file.Data)
+	switch {
+	case err != nil || !bytes.Equal(stored, finished):
+		return path + " differs from the export, and was kept. To compare the two, export into another directory."
+	case len(file.SecretLines) > 0:
+		return path + " was kept, and still seems to have a password or token. Replace it before you commit."
+	default:
+		return ""
+	}
+}
+
+// keepKustomization replaces the export's Kustomization with an extension of the directory's own, if that exists. It returns the paths that
+// the directory's own lacks.
+func keepKustomization(directory string, export *gitexport.Export) ([]string, error) {
 	path := filepath.Join(directory, gitexport.KustomizationFile)
 	stored, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return checkNoOtherManifests(directory, export)
+		return nil, checkNoOtherManifests(directory, export)
 	}
 	if err != nil {
-		return err
+		return nil, err
 	}
 
-	extended, err := export.ExtendKustomization(stored)
+	extended, added, err := export.ExtendKustomization(stored)
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	export.Files[len(export.Files)-1].Data = extended
-	return nil
+	return added, nil
 }
 
 // checkNoOtherManifests is for a directory without a Kustomization. Flux and Argo CD apply its files, and would prune those that a new

@@ -63,13 +63,28 @@ func TestFleetExportOverwritesOnlyOnRequest(t *testing.T) {
 	leftover := filepath.Join(directory, "pipelines", "old.yaml")
 	g.Expect(os.Rename(removed, leftover)).To(Succeed())
 	g.Expect(os.WriteFile(edited, []byte("edited"), 0o600)).To(Succeed())
-	g.Expect(export()).To(And(HavePrefix("error: "), ContainSubstring(edited), ContainSubstring("--overwrite")))
+	g.Expect(export()).To(And(ContainSubstring(edited+" differs"), Not(MatchRegexp("--overwrite|password"))))
 	g.Expect(os.ReadFile(edited)).To(BeEquivalentTo("edited"))
-	g.Expect(removed).NotTo(BeAnExistingFile(), "a refusal writes nothing")
+	g.Expect(removed).To(BeARegularFile())
 
-	g.Expect(export("--overwrite")).To(And(ContainSubstring("1 replaced"), ContainSubstring(leftover)))
+	g.Expect(export("--overwrite")).To(And(ContainSubstring("1 updated"), ContainSubstring(leftover)))
 	g.Expect(os.ReadFile(edited)).To(ContainSubstring("node_logs"))
 	g.Expect(leftover).To(BeARegularFile())
+}
+
+func TestFleetExportAddsALateManifestAndKeepsTheFinishedOnes(t *testing.T) {
+	g, s, directory := NewWithT(t), newFleetImport(t), t.TempDir()
+	s.run(t, "fleet", "export", directory, "-n=imported")
+	s.run(t, "fleet", "finish", directory)
+
+	s.items[4].Object["status"] = map[string]any{"registered": true, "otherRemoteAttributes": map[string]any{"rack": "8"}}
+	output, messages := s.run(t, "fleet", "export", directory, "-n=imported")
+	g.Expect(output).To(ContainSubstring("1 were new, 1 updated and 2 unchanged"))
+	g.Expect(messages).To(And(
+		ContainSubstring("bare.yaml was added to kustomization.yaml"), ContainSubstring("node-logs.yaml was kept, and still seems to have a password"),
+		Not(ContainSubstring("edge.yaml"))))
+	g.Expect(os.ReadFile(filepath.Join(directory, "kustomization.yaml"))).To(ContainSubstring("collectors/bare.yaml"))
+	g.Expect(os.ReadFile(filepath.Join(directory, "pipelines", "node-logs.yaml"))).To(ContainSubstring("deletionPolicy: Delete"))
 }
 
 func TestFleetExportKeepsTheOtherManifestsOfADirectory(t *testing.T) {
