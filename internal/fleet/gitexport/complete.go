@@ -80,6 +80,10 @@ func (i *Import) describeGaps() []string {
 	}
 
 	for _, d := range i.pipelineDiscoveries {
+		if len(i.pipelines) == 0 { // status.lastSuccessTime lags too much to give the import's age
+			gaps = append(gaps, fmt.Sprintf("PipelineDiscovery %s has imported no pipeline to export, but polls only every %s. "+
+				"If your pipelines are newer, wait that long and export again.", d.Name, cmp.Or(d.Spec.PollInterval, "5m")))
+		}
 		if d.Spec.Selector.ConfigType != nil || d.Spec.Selector.Enabled != nil {
 			gaps = append(gaps, fmt.Sprintf("PipelineDiscovery %s has a selector, so the export can lack pipelines.", d.Name))
 		}

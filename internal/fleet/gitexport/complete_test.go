@@ -50,6 +50,10 @@ func TestOnlyACompleteImportIsExported(t *testing.T) {
 			c.pipelineDiscovery.Namespace, c.pipelineDiscovery.Spec.TargetNamespace = "other", "imported"
 		}},
 
+		"the import is older than the pipelines": {note: "polls only every 1h", change: func(c cluster) {
+			c.pipeline.DeletionTimestamp, c.pipelineDiscovery.Spec.PollInterval = deleted, "1h"
+			c.pipelineDiscovery.Status.PipelinesObserved, c.pipelineDiscovery.Status.PipelinesManaged = 0, 0
+		}},
 		"a discovery has a selector": {note: "selector", change: func(c cluster) { c.pipelineDiscovery.Spec.Selector.Enabled = new(true) }},
 		"a matcher selects all collectors": {change: func(c cluster) {
 			c.collectorDiscovery.Spec.Selector.Matchers = []string{`collector.os=~".*"`}
@@ -99,7 +103,11 @@ func TestOnlyACompleteImportIsExported(t *testing.T) {
 				g.Expect(err).To(MatchError(ContainSubstring(test.refusal)))
 			case test.note != "":
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(slices.Concat(export.Gaps, export.Skipped)).To(ConsistOf(ContainSubstring(test.note)))
+				notes := []any{ContainSubstring(test.note)}
+				if export.Pipelines == 0 && len(export.Skipped) > 0 { // the import can also lack newer pipelines
+					notes = append(notes, ContainSubstring("polls only every 5m"))
+				}
+				g.Expect(slices.Concat(export.Gaps, export.Skipped)).To(ConsistOf(notes...))
 			default:
 				g.Expect(export, err).To(And(HaveField("Files", HaveLen(3)), HaveField("Gaps", BeEmpty()), HaveField("Skipped", BeEmpty())))
 			}
