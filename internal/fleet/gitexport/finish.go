@@ -38,6 +38,31 @@ func Finish(text []byte) ([]byte, error) {
 	return edited, nil
 }
 
+// ListClearedSources returns the sources that Finish removes from a file. It returns nil for a file that Finish cannot parse.
+func ListClearedSources(text []byte) []fleetmanagementv1alpha1.SourceType {
+	documents, _ := parseDocuments(text)
+
+	var sources []fleetmanagementv1alpha1.SourceType
+	for _, document := range documents {
+		manifest := document.Content[0]
+		isPipeline := valueOf(manifest, "apiVersion").Value == fleetmanagementv1alpha1.GroupVersion.String() &&
+			valueOf(manifest, "kind").Value == "Pipeline"
+		if tool := findTool(valueOf(manifest, "spec")); isPipeline && tool != "" {
+			sources = append(sources, tool)
+		}
+	}
+	return sources
+}
+
+// findTool returns the source in a Pipeline's spec if it is another tool, and otherwise an empty string.
+func findTool(spec *yaml.Node) fleetmanagementv1alpha1.SourceType {
+	source := fleetmanagementv1alpha1.SourceType(valueOf(valueOf(spec, "source"), "type").Value)
+	if source != fleetmanagementv1alpha1.SourceGit && source != fleetmanagementv1alpha1.SourceTerraform {
+		return ""
+	}
+	return source
+}
+
 func parseDocuments(text []byte) ([]*yaml.Node, error) {
 	var documents []*yaml.Node
 	for decoder := yaml.NewDecoder(bytes.NewReader(text)); ; {
@@ -73,8 +98,7 @@ func (e *editor) finish(manifest *yaml.Node) {
 	switch valueOf(manifest, "kind").Value {
 	case "Pipeline":
 		e.remove(valueOf(valueOf(manifest, "metadata"), "annotations"), fleetmanagementv1alpha1.AnnotationExportedVersion)
-		switch fleetmanagementv1alpha1.SourceType(valueOf(valueOf(spec, "source"), "type").Value) {
-		case fleetmanagementv1alpha1.SourceGit, fleetmanagementv1alpha1.SourceTerraform:
+		if findTool(spec) != "" {
 			e.remove(spec, "source")
 			e.add(spec, "source: {type: "+string(fleetmanagementv1alpha1.SourceUnspecified)+"}")
 		}

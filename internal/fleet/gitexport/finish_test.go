@@ -73,3 +73,9 @@ func TestFinishRefusesAFileThatItWouldDamage(t *testing.T) {
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(keyword)), text)
 	}
 }
+
+func TestOnlyAnotherToolIsAClearedSource(t *testing.T) {
+	text := pipelineHead + "spec: {source: {type: Terraform}}\n---\n" + pipelineHead + "spec: {source: {type: Unspecified}}\n---\n" +
+		"apiVersion: tekton.dev/v1\nkind: Pipeline\nspec: {source: {type: Git}}\n---\n"
+	NewWithT(t).Expect(ListClearedSources([]byte(text))).To(ConsistOf(BeEquivalentTo("Terraform")))
+}

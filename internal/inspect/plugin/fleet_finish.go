@@ -22,7 +22,8 @@ func newFleetFinishCommand() *cobra.Command {
 or its attributes. Run it when the manifests have been applied and are ready.
 
 - A Pipeline gets deletionPolicy: Delete, and loses the annotation
-  exported-version. If its source is Git or Terraform, that becomes Unspecified.
+  exported-version. If its source is Git or Terraform, that becomes Unspecified,
+  and the command names the file and its previous source.
 - A Collector gets releasePolicy: Remove instead of conflictPolicy: Fail.
 
 Your other edits stay, and so does a deletionPolicy or releasePolicy that you
@@ -43,6 +44,7 @@ func finishManifests(cmd *cobra.Command, directory string) error {
 	}
 
 	changed := map[string][]byte{}
+	var tools []string
 	for _, path := range paths {
 		before, err := os.ReadFile(path)
 		if err != nil {
@@ -54,6 +56,9 @@ func finishManifests(cmd *cobra.Command, directory string) error {
 		}
 		if !bytes.Equal(before, after) {
 			changed[path] = after
+			for _, source := range gitexport.ListClearedSources(before) {
+				tools = append(tools, fmt.Sprintf("%s was managed by another tool (%s). Retire that tool after you have applied the file.", path, source))
+			}
 		}
 	}
 
@@ -61,5 +66,8 @@ func finishManifests(cmd *cobra.Command, directory string) error {
 		return err
 	}
 	printLine(cmd.OutOrStdout(), "Changed %d of %s in %s.", len(changed), wording.Count(len(paths), "file"), directory)
+	for _, sentence := range tools {
+		printLine(cmd.OutOrStdout(), "%s", sentence)
+	}
 	return nil
 }

@@ -140,7 +140,7 @@ func TestFleetFinishChangesAllFilesOrNone(t *testing.T) {
 	g.Expect(os.ReadFile(pipeline)).NotTo(ContainSubstring("deletionPolicy"))
 
 	g.Expect(os.Remove(broken)).To(Succeed())
-	g.Expect(finish()).To(HavePrefix("Changed 2 of 2 files"))
+	g.Expect(finish()).To(And(HavePrefix("Changed 2 of 2 files"), ContainSubstring(pipeline+" was managed by another tool (Git)")))
 	g.Expect(os.ReadFile(pipeline)).To(ContainSubstring("deletionPolicy: Delete"))
-	g.Expect(finish()).To(HavePrefix("Changed 0 of 2 files"))
+	g.Expect(finish()).To(And(HavePrefix("Changed 0 of 2 files"), Not(ContainSubstring("another tool"))))
 }
