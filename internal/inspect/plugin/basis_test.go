@@ -128,7 +128,7 @@ func (s *storedResources) addWorkload(t *testing.T, name string, entries []findi
 // listAnswers returns what each list command, export and page shows of a namespace. Most commands that accept -A are list commands.
 func listAnswers(t *testing.T, s *storedResources) map[string]string {
 	answers := map[string]string{}
-	arguments := map[string][]string{"cve": {latestID, "CVE-2020-0001", "zlib@1.2"}, "export": {"-o=csv", "-o=html", "-o=openvex"}}
+	arguments := map[string][]string{"cve": {latestID, "CVE-2020-0001", "nginx@1.2"}, "export": {"-o=csv", "-o=html", "-o=openvex"}}
 	for _, cmd := range NewCommand("test").Commands() {
 		if cmd.Flags().Lookup("all-namespaces") == nil || slices.Contains([]string{"ui", "check", "fix", "why"}, cmd.Name()) {
 			continue
@@ -152,7 +152,7 @@ func listAnswers(t *testing.T, s *storedResources) map[string]string {
 	pages, err := ui.ReadPages(t.Context(), s.source("team-a"))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for _, path := range []string{
-		"", "findings", "findings?q=zlib", "vulnerabilities", "vulnerabilities?state=new", "images", "coverage", "exceptions", "search?q=zlib@1.2",
+		"", "findings", "findings?q=zlib", "vulnerabilities", "vulnerabilities?state=new", "images", "coverage", "exceptions", "search?q=nginx@1.2",
 		"search?q=" + latestID, "vulnerability?id=" + latestID, "finding?name=team-a/app-0", "vulnerabilities.csv", "report.html", "updates",
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
