@@ -1255,6 +1255,8 @@ spec:
                               its version, as in "nginx 1.27.5".
                             maxLength: 512
                             type: string
+                        required:
+                        - startTime
                         type: object
                       maxItems: 512
                       type: array
