@@ -89,7 +89,7 @@ func TestWithoutCentralASearchSaysWhatTheFindingsCover(t *testing.T) {
 	for _, forbidden := range [][]string{s.forbidden, nil} {
 		s.forbidden = forbidden
 		answers := listAnswers(t, s)
-		g.Expect(answers["/search?q=zlib@1.2"]).To(ContainSubstring("cannot be ruled out"))
+		g.Expect(answers["/search?q=nginx@1.2"]).To(ContainSubstring("cannot be ruled out"))
 		for name, answer := range answers {
 			g.Expect(answer).NotTo(MatchRegexp(`(?i)trivy|vulnerabilityreport`), name)
 		}

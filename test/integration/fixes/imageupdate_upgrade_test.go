@@ -69,6 +69,7 @@ var _ = It("keeps the proposals and pull requests of version 0.4.0 without a sca
 		stored[image].RegistryCheck.PartialList = false // version 0.4.0 did not store these, and only a search can set them
 		stored[image].RegistryCheck.NewestChartVersion = ""
 		stored[image].RegistryCheck.NetworkHash = ""
+		stored[image].RegistryCheck.FixableHash = ""
 		storeAsVersion04(ctx, u)
 	}
 	Expect(stored[t.front].Proposal.Chart.NotCompared).NotTo(BeEmpty())

@@ -161,7 +161,7 @@ func (t *trial) finish(ctx context.Context) {
 func (t *trial) playCrash(ctx context.Context, isReverted bool) {
 	earlier := t.first.running
 	fix := t.release(ctx, podCrashing)
-	t.await(ctx, t.first, HaveField("Message", HavePrefix("Revert ")))
+	t.await(ctx, t.first, HaveField("Message", MatchRegexp(`has failed .* Revert `)))
 	t.failed.Insert(fix.Tag)
 	t.live(ctx, time.Second)
 	Expect(t.findPull(t.second).Body).To(And(ContainSubstring("has failed in another namespace"), Not(ContainSubstring(t.first.name))))

@@ -18,6 +18,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -237,7 +238,8 @@ func (w *weeks) deploy(ctx context.Context) {
 		}
 
 		s.takenBack.Delete(tag)
-		if slices.Index(s.releases, tag) < slices.Index(s.releases, s.running.Tag) {
+		isWayBack := slices.Index(s.releases, tag) < slices.Index(s.releases, s.running.Tag)
+		if isWayBack {
 			s.takenBack.Insert(s.running.Tag)
 		}
 
@@ -247,6 +249,14 @@ func (w *weeks) deploy(ctx context.Context) {
 		workload.Spec.Template.Spec.Containers[0].Image = s.running.Registry + "/" + s.image + ":" + tag
 		Expect(cluster.Client.Update(ctx, workload)).To(Succeed())
 		s.run(ctx, s.image, s.running.Artifact)
+
+		// Most workloads here have no Pods, which counts as an outage. Only a Pod that works ends that after the way back.
+		const ordinal = 9
+		earlier := &corev1.Pod{Namespace: s.name, Name: fmt.Sprint(s.image, "-", ordinal)}
+		Expect(client.IgnoreNotFound(cluster.Client.Delete(ctx, earlier, client.GracePeriodSeconds(0)))).To(Succeed())
+		if isWayBack {
+			runPod(ctx, s, ordinal, s.running, podReady)
+		}
 	}
 }
 
