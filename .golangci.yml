@@ -209,7 +209,7 @@ linters:
     - {linters: [forbidigo], path: "^internal/egress/[^/]+$", text: "http:"}
     # Passing an HTTP client to another function is allowed.
     - {linters: [forbidigo], source: '\*http\.Client\b', text: "http:"}
-    - {linters: [forbidigo], path: "^internal/(lifecycle/[^/]+$|controller/candor/(exploitdata/|explain/\\w*|notification/|pullrequest/)controller\\.go$)", text: "status:"}
+    - {linters: [forbidigo], path: "^internal/(lifecycle/[^/]+$|controller/candor/(exploitdata/|explain/\\w*|notification/)controller\\.go$|controller/candor/pullrequest/store\\.go$)", text: "status:"}
     - {linters: [forbidigo], path: ^(cmd|hack)/, text: "exit:"}
     - {linters: [forbidigo], path: "^(hack/|internal/app/options\\.go$)", text: "environment:"}
     - {linters: [funlen, unparam], path: _test\.go$}

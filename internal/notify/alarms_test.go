@@ -197,7 +197,8 @@ func TestOnlyAnOutageOutsideStagingIsCritical(t *testing.T) {
 
 			labels := p.send()[0].ListAlerts()[0].Labels
 			p.Expect(labels).To(And(HaveKeyWithValue("down", fmt.Sprint(isDown)), HaveKeyWithValue("staging", fmt.Sprint(isStaging))))
-			p.Expect(labels["severity"] == "critical").To(Equal(isDown && !isStaging))
+			isCritical := labels["severity"] == "critical"
+			p.Expect(isCritical).To(Equal(isDown && !isStaging))
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -24,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
@@ -385,6 +387,54 @@ func (c *sourcesCollector) countGitFailures(ctx context.Context) (map[string]int
 		}
 	}
 	return failures, err
+}
+
+// alarmsCollector counts the workloads that have failed with an update.
+type alarmsCollector struct {
+	cache  ctrlcache.Cache
+	failed *prometheus.Desc
+}
+
+func newAlarmsCollector(c ctrlcache.Cache) *alarmsCollector {
+	return &alarmsCollector{cache: c, failed: prometheus.NewDesc("candor_failed_rollouts",
+		"Number of workloads that have failed with an update or are down with it. The values of both labels are true and false.",
+		[]string{"down", "staging"}, nil)}
+}
+
+// Describe implements prometheus.Collector.
+func (c *alarmsCollector) Describe(ch chan<- *prometheus.Desc) { ch <- c.failed }
+
+// Collect implements prometheus.Collector.
+func (c *alarmsCollector) Collect(ch chan<- prometheus.Metric) {
+	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
+	defer cancel()
+
+	alarms, err := c.listAlarms(ctx)
+	if err != nil {
+		ch <- prometheus.NewInvalidMetric(c.failed, err)
+		return
+	}
+
+	type labels struct{ isDown, isStaging bool }
+	counts := map[labels]float64{{false, false}: 0, {false, true}: 0, {true, false}: 0, {true, true}: 0}
+	for _, a := range alarms {
+		counts[labels{a.Down, a.Staging}]++
+	}
+	for l, n := range counts {
+		ch <- prometheus.MustNewConstMetric(c.failed, prometheus.GaugeValue, n, strconv.FormatBool(l.isDown), strconv.FormatBool(l.isStaging))
+	}
+}
+
+func (c *alarmsCollector) listAlarms(ctx context.Context) ([]rollout.Alarm, error) {
+	policies, err := cache.LoadPolicies(ctx, c.cache, metav1.NamespaceAll)
+	hasFixes := slices.ContainsFunc(policies.Namespaced, func(p candorv1alpha1.SignalPolicy) bool { return p.Spec.Fixes != nil }) ||
+		slices.ContainsFunc(policies.Cluster, func(p candorv1alpha1.ClusterSignalPolicy) bool { return p.Spec.Fixes != nil })
+	if err != nil || !hasFixes { // the cache may have no ImageUpdates
+		return nil, err
+	}
+
+	updates, err := cache.ListCachedObjects(ctx, c.cache, &candorv1alpha1.ImageUpdate{})
+	return rollout.ListAlarms(updates...), err
 }
 
 // findingsCollector counts the cached Findings on every scrape. It keeps no state, so the counts are correct after a restart.

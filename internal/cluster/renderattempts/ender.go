@@ -67,7 +67,7 @@ func (e *Ender) end(ctx context.Context, key client.ObjectKey) error {
 		}
 
 		*e.Field(&u.Status) = nil
-		return e.Client.Status().Update(ctx, &u)
+		return e.Client.Status().Update(ctx, &u) //nolint:forbidigo // the controller that owns the field has stopped, and this is its last write
 	})
 }
 

@@ -32,7 +32,8 @@ func TestAnExistingKustomizationLosesNothing(t *testing.T) {
 				NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.refusal)))
 			} else {
 				NewWithT(t).Expect(string(extended), err).To(Equal(test.want))
-				NewWithT(t).Expect(len(paths) > 0).To(Equal(test.want != test.stored))
+				namesFiles := len(paths) > 0
+				NewWithT(t).Expect(namesFiles).To(Equal(test.want != test.stored))
 			}
 		})
 	}

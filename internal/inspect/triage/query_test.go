@@ -122,7 +122,8 @@ func TestOnlyAPlainListAddsTermsToAnID(t *testing.T) {
 		g, q := NewWithT(t), ParseQuery(text)
 		g.Expect(q.WithIDsAlone().MatchesOccurrence(o)).To(Equal(isList), text)
 		g.Expect(q.WithIDsAlone().MatchesOccurrence(Occurrence{ID: id})).To(BeTrue(), text)
-		g.Expect(q.DescribeIgnoredWords() != "").To(Equal(!isList), text)
+		ignoresWords := q.DescribeIgnoredWords() != ""
+		g.Expect(ignoresWords).To(Equal(!isList), text)
 		if !isList {
 			g.Expect(q.MatchesOccurrence(o)).To(BeFalse(), text)
 		}

@@ -85,6 +85,6 @@ func (s *Search) isKnown(name Query, includes func(namespace, workload string) b
 
 // DescribeUnknownName returns the reason why a search for a name from SelectUnknown proves nothing.
 func DescribeUnknownName(name string) string {
-	return fmt.Sprintf("%s is not an ID that Candor knows, and the reports name no such package, image or workload. "+
+	return fmt.Sprintf("%s is not an ID of a well-known database, and the reports name no such package, image or workload. "+
 		"Search for the advisory's CVE ID, or for its package with kubectl candor cve --installed.", quoteStart(name))
 }
