@@ -194,11 +194,23 @@ spec:
 
     # Candor has already waited for lasting evidence, so the alert does not wait again. It outlasts a restart of the manager.
     - alert: CandorRolloutFailed
-      expr: max by (namespace, down, staging) (max_over_time(candor_failed_rollouts{job="candor"}[5m])) > 0
+      expr: max by (namespace, down, staging) (max_over_time(candor_failed_rollouts{job="candor", down="true", staging="false"}[5m])) > 0
       labels:
-        severity: '{{ if and (eq $labels.down "true") (eq $labels.staging "false") }}critical{{ else }}warning{{ end }}'
+        severity: critical
       annotations:
-        summary: 'A workload {{ if eq $labels.down "true" }}is down{{ else }}has failed{{ end }} with an image update{{ if eq $labels.staging "true" }} in staging{{ end }}.'
+        summary: A workload is down with an image update.
+        description: "Affected workloads: {{ $value }}. For their names and the way back, run kubectl candor updates -A."
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorRolloutFailed.md
+
+    - alert: CandorRolloutFailed
+      expr: |
+        max by (namespace, down, staging) (max_over_time(candor_failed_rollouts{job="candor", staging="true"}[5m])) > 0
+        or
+        max by (namespace, down, staging) (max_over_time(candor_failed_rollouts{job="candor", down="false"}[5m])) > 0
+      labels:
+        severity: warning
+      annotations:
+        summary: A workload has failed with an image update{{ if eq $labels.staging "true" }} in staging{{ end }}.
         description: "Affected workloads: {{ $value }}. For their names and the way back, run kubectl candor updates -A."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorRolloutFailed.md
 

@@ -97,7 +97,9 @@ func TestEveryAlertHasARunbook(t *testing.T) {
 			}
 			g.Expect(headings).To(Equal([]string{"# " + rule.Alert, "## Diagnosis", "## Mitigation"}))
 		})
-		want = append(want, rule.Alert+".md")
+		if !slices.Contains(want, rule.Alert+".md") { // an alert can have a rule for each severity
+			want = append(want, rule.Alert+".md")
+		}
 	}
 	pages, err := filepath.Glob(filepath.Join(runbooks, "*"))
 	g.Expect(err).NotTo(HaveOccurred())

@@ -10,8 +10,8 @@ import "k8s.io/apimachinery/pkg/util/version"
 // version.
 var UnchangedSince = map[string]string{
 	"admission.yaml":  "0.14.0",
-	"monitoring.yaml": "0.15.0",
-	"openshift.yaml":  "0.15.0",
+	"monitoring.yaml": "0.16.0",
+	"openshift.yaml":  "0.16.0",
 }
 
 // isFileCurrent reports whether applying the manager's own version of a release file would change nothing. A newer file is not current,
