@@ -151,11 +151,10 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 
 		By("restarting the manager, and scanning a workload again")
 		kubectl(ctx, "-n", system, "delete", "pod", managerPod(ctx).Name)
-		waitForGitCheck(ctx, staging)
+		waitForGitChecks(ctx, server)
 		rescan(ctx, staging)
 		waitForReport(ctx, staging, "ReplicaSet", replicaSetName(ctx, staging, "web", 1), "CVE-2098-1000", "CVE-2098-1001", "CVE-2098-1002")
-		waitForGitCheck(ctx, staging)
-		waitForGitCheck(ctx, production)
+		waitForGitChecks(ctx, server)
 		Consistently(func(g Gomega) {
 			g.Expect(jobs()).To(HaveLen(3), "Jobs")
 			g.Expect(server.Writes()).To(Equal(writes), "writes to Gitea")
@@ -301,12 +300,12 @@ func waitForUpdate(ctx context.Context, namespace string, matcher OmegaMatcher) 
 	return &list.Items[0]
 }
 
-// waitForGitCheck waits until the manager has checked the namespace's open pull request again.
-func waitForGitCheck(ctx context.Context, namespace string) {
+// waitForGitChecks waits until the manager has checked the open pull requests several times. A check that finds nothing new writes no
+// status, so only the Git server shows it.
+func waitForGitChecks(ctx context.Context, server *gitea.Server) {
 	GinkgoHelper()
-	isOpen := HaveField("Status.PullRequest.State", candorv1alpha1.PullRequestOpen)
-	last := waitForUpdate(ctx, namespace, isOpen).Status.PullRequest.NextCheckTime.Time
-	waitForUpdate(ctx, namespace, And(isOpen, HaveField("Status.PullRequest.NextCheckTime.Time", BeTemporally(">", last))))
+	const requests = 12
+	Eventually(server.Requests).WithContext(ctx).WithTimeout(scanTimeout).Should(BeNumerically(">=", server.Requests()+requests))
 }
 
 // watchField watches a resource type until the spec ends. The returned function lists the distinct values that a field has had, including
