@@ -42,7 +42,12 @@ type monorepo struct {
 type expense struct {
 	api                                           kube.Counts
 	statusWrites, git, gitWrites, lists, rendered int
+	// waiting has an entry for each of the statusWrites to a proposal that waits for a limit.
+	waiting []client.ObjectKey
 }
+
+// checkWrites omits the writes to waiting proposals, because each of those has its own time of day.
+func (e expense) checkWrites() int { return e.statusWrites - len(e.waiting) }
 
 func newMonorepo(ctx context.Context) *monorepo {
 	m := &monorepo{
@@ -165,9 +170,23 @@ func (m *monorepo) isScanning(ctx context.Context) bool {
 	})
 }
 
+func (m *monorepo) listWaiting(ctx context.Context) sets.Set[client.ObjectKey] {
+	var updates candorv1alpha1.ImageUpdateList
+	Expect(cluster.Client.List(ctx, &updates)).To(Succeed())
+
+	waiting := sets.New[client.ObjectKey]()
+	for i := range updates.Items {
+		if u := &updates.Items[i]; m.namespaces.Has(u.Namespace) && u.Status.PullRequest != nil && u.Status.PullRequest.Wait != nil {
+			waiting.Insert(client.ObjectKeyFromObject(u))
+		}
+	}
+	return waiting
+}
+
 // measure adds the expense of an event to the report.
-func (m *monorepo) measure(name string, event func()) expense {
+func (m *monorepo) measure(ctx context.Context, name string, event func()) expense {
 	By(name)
+	waiting := m.listWaiting(ctx)
 	requests.Reset()
 	m.lists.Store(0)
 	git, gitWrites, rendered := m.git.Requests(), m.git.Writes(), renderer.Count()
@@ -181,6 +200,9 @@ func (m *monorepo) measure(name string, event func()) expense {
 	for _, r := range requests.Requests() {
 		if m.namespaces.Has(r.Namespace) && r.Verb != "watch" {
 			e.api[r.Key()]++
+		}
+		if key := (client.ObjectKey{Namespace: r.Namespace, Name: r.Name}); r.Resource == "imageupdates/status" && waiting.Has(key) {
+			e.waiting = append(e.waiting, key)
 		}
 	}
 	e.statusWrites = e.api["update imageupdates/status"] + e.api["patch imageupdates/status"]
@@ -200,14 +222,14 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 		m.git.Commit("main", m.addTeam(ctx, ownImages))
 	}
 
-	m.measure("Arrival", func() {
+	m.measure(ctx, "Arrival", func() {
 		restart(ctx, nil)
 		m.awaitSearches(ctx, 2*teams*(1+ownImages))
 		m.awaitOpen(ctx, teams)
 		m.pass(ctx, time.Minute, maxScanStep)
 	})
 
-	followed := m.measure("The sidecar runs in staging, and production follows", func() {
+	followed := m.measure(ctx, "The sidecar runs in staging, and production follows", func() {
 		for _, t := range m.stagings {
 			number := t.readUpdate(ctx, m.sidecar).PullRequest.Number
 			m.git.UpdateByRebase(number)
@@ -230,28 +252,28 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	m.pass(ctx, rest, rest)
 	m.pass(ctx, poll, 5*time.Minute)
 
-	idle := m.measure("Idle hour", func() { m.pass(ctx, time.Hour, 5*time.Minute) })
-	round := m.measure("Idle half hour", func() { m.pass(ctx, 2*poll, 5*time.Minute) })
+	idle := m.measure(ctx, "Idle hour", func() { m.pass(ctx, time.Hour, 5*time.Minute) })
+	round := m.measure(ctx, "Idle half hour", func() { m.pass(ctx, 2*poll, 5*time.Minute) })
 
-	unrelated := m.measure("Half hour with an unrelated commit", func() {
+	unrelated := m.measure(ctx, "Half hour with an unrelated commit", func() {
 		m.git.Commit("main", map[string]string{"docs/notes.md": "A note\n", "teams/0/README.md": "The first team\n"})
 		m.pass(ctx, 2*poll, 5*time.Minute)
 	})
 
-	overlay := m.measure("Half hour with a commit to one overlay", func() {
+	overlay := m.measure(ctx, "Half hour with a commit to one overlay", func() {
 		const file = "teams/0/production/kustomization.yaml"
 		m.git.Commit("main", map[string]string{file: m.git.File("main", file) + "commonAnnotations: {tier: gold}\n"})
 		m.pass(ctx, 2*poll, 5*time.Minute)
 	})
 
 	m.pass(ctx, 5*time.Minute, 5*time.Minute) // the restart falls between two checks
-	restarted := m.measure("Restart", func() {
+	restarted := m.measure(ctx, "Restart", func() {
 		restart(ctx, nil)
 		running.Settle(ctx)
 	})
-	resumed := m.measure("Half hour after the restart", func() { m.pass(ctx, 2*poll, 5*time.Minute) })
+	resumed := m.measure(ctx, "Half hour after the restart", func() { m.pass(ctx, 2*poll, 5*time.Minute) })
 
-	rescanned := m.measure("Half hour with an unchanged rescan", func() {
+	rescanned := m.measure(ctx, "Half hour with an unchanged rescan", func() {
 		for _, t := range m.productions {
 			t.run(ctx, m.sidecar.Repository, m.sidecar)
 		}
@@ -260,11 +282,11 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 
 	Expect(followed.lists).To(BeNumerically("<=", teams+8+teams/2), "each searches for its own branch, and shares the other lists")
 	Expect(idle.rendered + idle.gitWrites).To(BeZero())
-	Expect(idle.statusWrites).To(BeNumerically("<=", 6*2*teams), "only the tags of the ready pull requests are confirmed")
+	Expect(idle.checkWrites()).To(BeNumerically("<=", 6*2*teams), "only the tags of the ready pull requests are confirmed")
 
 	Expect(unrelated.rendered).To(BeZero())
 	Expect(unrelated.git - round.git).To(BeNumerically("<=", 10))
-	Expect(unrelated.statusWrites).To(Equal(round.statusWrites))
+	Expect(unrelated.checkWrites()).To(Equal(round.checkWrites()))
 	Expect(overlay.rendered).To(And(BeNumerically(">", 0), BeNumerically("<=", 2+ownImages)), "one pull request tries each tag of its overlay")
 
 	Expect(restarted.git).To(BeNumerically("<=", 1), "only the policy's access is tested")
@@ -273,6 +295,10 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 
 	for _, e := range []expense{resumed, rescanned} {
 		Expect(e.rendered + e.gitWrites).To(BeZero())
-		Expect(e.statusWrites).To(BeNumerically("<=", round.statusWrites))
+		Expect(e.checkWrites()).To(BeNumerically("<=", round.checkWrites()))
 	}
+
+	searched := slices.Concat(idle.waiting, round.waiting, unrelated.waiting, overlay.waiting, resumed.waiting, rescanned.waiting)
+	Expect(sets.New(searched...)).To(HaveLen(len(searched)), "a waiting proposal is written once a day, after its search")
+	Expect(len(searched)).To(BeNumerically("<=", m.listWaiting(ctx).Len()/2), "these events cover less than a sixth of a day")
 }, Entry("for two teams", 2, 1), Entry("for 30 teams", Label("long"), 30, 4))
