@@ -155,7 +155,8 @@ func isPackage(p candorv1alpha1.VEXPackage, e findings.Entry) bool {
 		return false
 	}
 	isAnyName := p.Type != "" && p.Name == suppression.AnyName
-	return (isAnyName || isSameName(p.Name, e.Package) || isPartOfName(p, e.Package)) && startsWithVersion(e.Installed, p.Version)
+	matchesName := isAnyName || isSameName(p.Name, e.Package) || isPartOfName(p, e.Package)
+	return matchesName && startsWithVersion(e.Installed, p.Version)
 }
 
 // isPartOfName lets log4j@2.14.1 find log4j-core, as log4j does. SelectUnknown accepts that name, so a miss would be an all-clear. In a
