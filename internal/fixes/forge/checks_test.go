@@ -17,17 +17,18 @@ func TestOnlyTheNewestRunOfACheckCounts(t *testing.T) {
 		return gitserver.Run{Workflow: workflow, Job: "lint", Conclusion: conclusion, Start: start, End: end}
 	}
 	failed := forge.Checks{Failed: []string{"lint"}}
+	passed := forge.Checks{HasPassed: true}
 	for name, c := range map[string]struct {
 		runs []gitserver.Run
 		want forge.Checks
 	}{
-		"canceled by a run that passes": {[]gitserver.Run{run(1, "cancelled", 0, 9), run(1, "success", 5, 60)}, forge.Checks{}},
+		"canceled by a run that passes": {[]gitserver.Run{run(1, "cancelled", 0, 9), run(1, "success", 5, 60)}, passed},
 		"canceled by a run in progress": {[]gitserver.Run{run(1, "cancelled", 0, 9), run(1, "", 5, 0)}, forge.Checks{IsPending: true}},
 		"canceled by a user":            {[]gitserver.Run{run(1, "cancelled", 0, 9)}, failed},
-		"failed, and then passed":       {[]gitserver.Run{run(1, "failure", 0, 9), run(1, "success", 30, 60)}, forge.Checks{}},
+		"failed, and then passed":       {[]gitserver.Run{run(1, "failure", 0, 9), run(1, "success", 30, 60)}, passed},
 		"passed, and then failed":       {[]gitserver.Run{run(1, "success", 0, 9), run(1, "failure", 30, 60)}, failed},
 		"failed, and then skipped":      {[]gitserver.Run{run(1, "failure", 0, 9), run(1, "skipped", 30, 30)}, failed},
-		"failed in one of two":          {[]gitserver.Run{run(1, "failure", 0, 9), run(2, "success", 1, 60)}, failed},
+		"failed in one of two":          {[]gitserver.Run{run(1, "failure", 0, 9), run(2, "success", 1, 60)}, forge.Checks{Failed: failed.Failed, HasPassed: true}},
 		"failed in both of two":         {[]gitserver.Run{run(1, "failure", 0, 9), run(2, "failure", 1, 60)}, failed},
 	} {
 		for _, token := range []string{gitserver.Token, gitserver.FineGrainedToken} {

@@ -41,6 +41,8 @@ type Error struct {
 	IsRateLimit bool
 	// RetryAfter is the delay that the server requested, or zero.
 	RetryAfter time.Duration
+	// hold is set only by Merge.
+	hold Hold
 }
 
 // Error implements error.

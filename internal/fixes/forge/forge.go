@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
@@ -72,6 +73,12 @@ type Repository interface {
 	// UpdatePullRequest closes or reopens a pull request and replaces its body, in one request. The state Merged changes only the body.
 	// A body that exceeds the server's limit loses its end.
 	UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error)
+	// GetMergeState returns the result of the server's rules, and changes nothing. The hold is HoldPending if the pull request's commit,
+	// base or state has changed since the caller has read it. A server enforces checks and reviews only if a rule requires them.
+	GetMergeState(ctx context.Context, pull *PullRequest) (MergeState, error)
+	// Merge merges pull.Commit directly, and returns nil only if the pull request is merged. The state must be a result of GetMergeState
+	// from just before, because GitHub lets an administrator bypass a rule that has stopped being met since.
+	Merge(ctx context.Context, pull *PullRequest, state MergeState) error
 }
 
 // Commit is a Git commit.
@@ -151,6 +158,9 @@ type PullRequest struct {
 	MergeCommit string `json:"-"`
 	// Author has opened the pull request, and can always edit its description.
 	Author User `json:"-"`
+	// UpdateTime is the time of the latest push, edit, comment or review. It misses a second event within a second, or within a minute on
+	// GitLab. Checks, rules and the base branch do not change it.
+	UpdateTime time.Time `json:"-"`
 	// isPrivate is set only by GitHub.
 	isPrivate bool
 }

@@ -227,7 +227,10 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(statusOf(err)).To(BeElementOf(409, 422))
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Closed, "Obsolete")).To(HaveField("State", forge.Closed))
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
-	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(BeElementOf(open, &pending))
+	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(WithTransform(func(reopened *forge.PullRequest) *forge.PullRequest {
+		reopened.UpdateTime = open.UpdateTime
+		return reopened
+	}, BeElementOf(open, &pending)))
 
 	t.Log("lists the changed lines")
 	g.Expect(r.ListChangedLines(ctx, p)).To(Equal([]string{"-tag: 1.27.1", "+tag: 1.27.5", "-same", "+second"}))

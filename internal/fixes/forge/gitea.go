@@ -66,7 +66,8 @@ func newGitea(t *transport) (Repository, error) {
 	return &gitea{options: t.options, client: t.newClient(), url: t.api.JoinPath("repos", t.options.Owner, t.options.Name).String()}, nil
 }
 
-// send sends `in` as JSON unless it is nil, and decodes the response into `out`. An io.Writer gets the response as it is.
+// send sends `in` as JSON unless it is nil, and decodes the response into `out`. An io.Writer gets the response as it is, and
+// an *int gets its status.
 func (g *gitea) send(ctx context.Context, method, resource string, in, out any) error {
 	var body io.Reader
 	if in != nil {
@@ -86,6 +87,10 @@ func (g *gitea) send(ctx context.Context, method, resource string, in, out any) 
 		return err
 	}
 	defer func() { _ = response.Body.Close() }()
+	if status, isStatus := out.(*int); isStatus {
+		*status = response.StatusCode
+		return nil
+	}
 	if raw, isRaw := out.(io.Writer); isRaw {
 		_, err := io.Copy(raw, response.Body)
 		return err
@@ -346,24 +351,41 @@ func (g *gitea) confirmDiff(ctx context.Context, number int64, diff string) erro
 }
 
 func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
+	results, err := g.listResults(ctx, pull.Commit)
+	return summarize(results), err
+}
+
+// listResults takes a full page as cut off, because the total in the response is that of the page.
+func (g *gitea) listResults(ctx context.Context, commit string) ([]result, error) {
 	var combined struct {
 		Statuses []struct{ Context, Status string }
 	}
-	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/commits/%s/status?limit=%d", url.PathEscape(pull.Commit), pageSize), nil, &combined)
-	var checks Checks
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/commits/%s/status?limit=%d", url.PathEscape(commit), pageSize), nil, &combined)
+
+	var results []result
 	for _, status := range combined.Statuses {
-		checks.add(status.Context, status.Status)
+		results = append(results, result{status.Context, status.Status})
 	}
-	return checks, err
+	if len(results) >= pageSize/2 {
+		results = append(results, unknownResult)
+	}
+	return results, err
+}
+
+type giteaReview struct {
+	User                struct{ ID int64 }
+	State               string
+	Dismissed, Official bool
+}
+
+func (g *gitea) listReviews(ctx context.Context, number int64) ([]giteaReview, error) {
+	var list []giteaReview
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/reviews?limit=%d", number, reviewPageSize), nil, &list)
+	return list, err
 }
 
 func (g *gitea) HasChangeRequest(ctx context.Context, number int64) (bool, error) {
-	var list []struct {
-		User      struct{ ID int64 }
-		State     string
-		Dismissed bool
-	}
-	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/reviews?limit=%d", number, reviewPageSize), nil, &list)
+	list, err := g.listReviews(ctx, number)
 
 	var reviews []review
 	for _, r := range list {
@@ -409,6 +431,9 @@ type giteaPullRequest struct {
 	Mergeable          bool
 	MergeCommit        string    `json:"merge_commit_sha"`
 	Created            time.Time `json:"created_at"`
+	Updated            time.Time `json:"updated_at"`
+	MergeBase          string    `json:"merge_base"`
+	MergeableState     string    `json:"mergeable_state"` // since Gitea 29
 	User               User
 	Head, Base         struct {
 		SHA, Ref   string
@@ -421,6 +446,7 @@ func (p giteaPullRequest) convert() *PullRequest {
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
 		Commit: p.Head.SHA, MergeCommit: p.MergeCommit, Branch: p.Head.Ref, Base: p.Base.Ref, IsDraft: p.Draft, Author: p.User,
+		UpdateTime:  p.Updated,
 		MayConflict: p.State == "open" && !p.Draft && !p.Mergeable, // a draft is never mergeable
 	}
 }

@@ -394,43 +394,58 @@ func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]str
 	return parsePatches(patches), nil
 }
 
-// GetChecks needs two requests, because GitHub Actions reports runs, and many other services report commit statuses.
 func (g *gitHub) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
-	var checks Checks
 	if err := g.logIn(ctx); err != nil {
-		return checks, err
+		return Checks{}, err
 	}
-	combined, _, statusErr := g.client.Repositories.GetCombinedStatus(ctx, g.Owner, g.Name, pull.Commit, &github.ListOptions{PerPage: pageSize})
-	if IsTemporary(statusErr) {
-		return checks, statusErr
-	}
-	for _, status := range combined.GetStatuses() {
-		checks.add(status.GetContext(), status.GetState())
-	}
-	addRuns := g.addCheckRuns
-	if pull.isPrivate && strings.HasPrefix(g.Token, fineGrainedPrefix) { // GitHub offers such a token no permission for check runs
-		addRuns = g.addWorkflowRuns
-	}
-	err := addRuns(ctx, pull.Commit, &checks)
-	return checks, cmp.Or(err, statusErr)
+	results, err := g.listResults(ctx, pull)
+	checks := summarize(results)
+	checks.HasPassed = checks.HasPassed && err == nil // the unread checks may have failed
+	return checks, err
 }
 
-func (g *gitHub) addCheckRuns(ctx context.Context, commit string, checks *Checks) error {
+// listResults needs two requests, because GitHub Actions reports runs, and many other services report commit statuses.
+func (g *gitHub) listResults(ctx context.Context, pull *PullRequest) ([]result, error) {
+	statuses, statusErr := g.listStatuses(ctx, pull.Commit)
+	if IsTemporary(statusErr) {
+		return nil, statusErr
+	}
+
+	listRuns := g.listCheckRuns
+	if pull.isPrivate && strings.HasPrefix(g.Token, fineGrainedPrefix) { // GitHub offers such a token no permission for check runs
+		listRuns = g.listWorkflowRuns
+	}
+	runs, err := listRuns(ctx, pull.Commit)
+	return append(statuses, runs...), cmp.Or(err, statusErr)
+}
+
+func (g *gitHub) listStatuses(ctx context.Context, commit string) ([]result, error) {
+	list, _, err := g.client.Repositories.GetCombinedStatus(ctx, g.Owner, g.Name, commit, &github.ListOptions{PerPage: pageSize})
+	var results []result
+	for _, status := range list.GetStatuses() {
+		results = append(results, result{status.GetContext(), status.GetState()})
+	}
+	return markCutOff(results, len(list.GetStatuses()), list.GetTotalCount()), err
+}
+
+func (g *gitHub) listCheckRuns(ctx context.Context, commit string) ([]result, error) {
 	filter := &github.ListCheckRunsOptions{ListOptions: github.ListOptions{PerPage: pageSize}}
 	list, _, err := g.client.Checks.ListCheckRunsForRef(ctx, g.Owner, g.Name, commit, filter)
+	var results []result
 	for _, run := range withoutReplaced(list.GetCheckRuns(), replacesCheckRun) {
-		checks.add(run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus()))
+		results = append(results, result{run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus())})
 	}
-	return err
+	return markCutOff(results, len(list.GetCheckRuns()), list.GetTotal()), err
 }
 
-func (g *gitHub) addWorkflowRuns(ctx context.Context, commit string, checks *Checks) error {
+func (g *gitHub) listWorkflowRuns(ctx context.Context, commit string) ([]result, error) {
 	filter := &github.ListWorkflowRunsOptions{HeadSHA: commit, ExcludePullRequests: true, ListOptions: github.ListOptions{PerPage: pageSize}}
 	list, _, err := g.client.Actions.ListRepositoryWorkflowRuns(ctx, g.Owner, g.Name, filter)
+	var results []result
 	for _, run := range withoutReplaced(list.GetWorkflowRuns(), replacesWorkflowRun) {
-		checks.add(run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus()))
+		results = append(results, result{run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus())})
 	}
-	return err
+	return markCutOff(results, len(list.GetWorkflowRuns()), list.GetTotalCount()), err
 }
 
 // withoutReplaced is needed because GitHub lists each start of a workflow, such as the second one after a label was added.
@@ -520,6 +535,6 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 		Branch: p.GetHead().GetRef(), Base: p.GetBase().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
 		State:     stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
 		Author:    User{ID: p.GetUser().GetID(), Login: p.GetUser().GetLogin(), isApp: p.GetUser().GetType() == "Bot"},
-		isPrivate: p.GetBase().GetRepo().GetPrivate(),
+		isPrivate: p.GetBase().GetRepo().GetPrivate(), UpdateTime: p.GetUpdatedAt().Time,
 	}, nil
 }

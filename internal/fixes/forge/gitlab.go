@@ -7,10 +7,12 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	gitlab "gitlab.com/gitlab-org/api/client-go/v3"
 	"golang.org/x/time/rate"
@@ -294,12 +296,32 @@ func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]str
 
 // GetChecks reads the merge request, because its pipeline can run on a merge commit instead of the branch.
 func (g *gitLab) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
-	var checks Checks
 	m, _, err := g.client.MergeRequests.GetMergeRequest(g.project, pull.Number, nil, gitlab.WithContext(ctx))
-	if err == nil && m.HeadPipeline != nil {
-		checks.add("pipeline", m.HeadPipeline.Status)
+	if err != nil || (m.HeadPipeline == nil && m.SHA == pull.Commit) {
+		return Checks{}, err
 	}
-	return checks, err
+
+	// GitLab shows the previous commit's pipeline until it has created the next one.
+	isCurrent, err := g.testsCommit(ctx, m.HeadPipeline, pull)
+	if !isCurrent {
+		return Checks{IsPending: true}, err
+	}
+	return summarize([]result{{"pipeline", m.HeadPipeline.Status}}), nil
+}
+
+// testsCommit reports whether a pipeline runs on a pull request's commit, or on the result of merging it.
+func (g *gitLab) testsCommit(ctx context.Context, pipeline *gitlab.Pipeline, pull *PullRequest) (bool, error) {
+	switch {
+	case pipeline == nil:
+		return false, nil
+	case pipeline.SHA == pull.Commit:
+		return true, nil
+	case pipeline.Ref != fmt.Sprintf("refs/merge-requests/%d/merge", pull.Number):
+		return false, nil
+	}
+
+	merge, _, err := g.client.Commits.GetCommit(g.project, pipeline.SHA, nil, gitlab.WithContext(ctx))
+	return err == nil && slices.Contains(merge.ParentIDs, pull.Commit), err
 }
 
 func (g *gitLab) HasChangeRequest(ctx context.Context, number int64) (bool, error) {
@@ -338,6 +360,6 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 	return &PullRequest{
 		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
 		Commit: m.SHA, Branch: m.SourceBranch, Base: m.TargetBranch, IsDraft: m.Draft, MayConflict: m.HasConflicts,
-		Author: User{ID: author.ID, Login: author.Username},
+		Author: User{ID: author.ID, Login: author.Username}, UpdateTime: ptr.Deref(m.UpdatedAt, time.Time{}),
 	}, nil
 }

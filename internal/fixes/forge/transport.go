@@ -75,7 +75,8 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	hasLeftAPI := !strings.HasPrefix(response.Request.URL.Path, t.api.Path) // after a redirect, such as to a login page
+	isRedirected := response.Request.URL.Path != request.URL.Path
+	hasLeftAPI := isRedirected && !strings.HasPrefix(response.Request.URL.Path, t.api.Path) // such as for a login page
 	if status < http.StatusBadRequest && !hasLeftAPI {
 		return response, nil
 	}

@@ -44,11 +44,15 @@ func (s *Server) push(p *PullRequest, c commit) {
 	id := s.addCommit(c.parent, c.message, c.tree)
 	s.commits[id] = c
 	s.branches[p.Branch] = id
-	p.setCommit(id)
+	s.setCommit(p, id)
 }
 
 // setCommit removes the checks, because they belong to the previous commit.
-func (p *PullRequest) setCommit(id string) {
+func (s *Server) setCommit(p *PullRequest, id string) {
+	if p.Check != "" {
+		p.previousCommit, p.previousCheck = p.Commit, p.Check
+	}
+	s.touch(p)
 	p.Commit = id
 	p.Check = ""
 	p.Runs = nil

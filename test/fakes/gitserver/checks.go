@@ -4,6 +4,7 @@
 package gitserver
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -77,4 +78,31 @@ func formatRun(id int, run Run) object {
 		return object{"id": id, "name": run.Job, "status": "in_progress", "conclusion": nil}
 	}
 	return object{"id": id, "name": run.Job, "status": "completed", "conclusion": run.Conclusion}
+}
+
+// mergedResultPrefix starts the ID of a commit that GitLab has created by merging the commit with the rest of the ID.
+const mergedResultPrefix = "merged-"
+
+// formatPipeline returns nil without a pipeline. Until a commit has one, GitLab shows that of the previous commit.
+func (g gitLab) formatPipeline(p *PullRequest) object {
+	id, state := p.Commit, p.Check
+	if state == "" {
+		id, state = p.previousCommit, p.previousCheck
+	}
+	if state == "" {
+		return nil
+	}
+
+	out := object{"sha": id, "ref": p.Branch, "status": strings.Replace(state, "failure", "failed", 1)}
+	if g.TestsMergedResults {
+		out["sha"], out["ref"] = mergedResultPrefix+id, fmt.Sprintf("refs/merge-requests/%d/merge", p.Number)
+	}
+	return out
+}
+
+func (g gitLab) getMergedResult(r *http.Request, _ http.Header) (int, any) {
+	if head, exists := strings.CutPrefix(r.PathValue("id"), mergedResultPrefix); exists {
+		return http.StatusOK, object{"id": r.PathValue("id"), "parent_ids": []string{g.branches["main"], head}}
+	}
+	return http.StatusNotFound, "404 Commit Not Found"
 }

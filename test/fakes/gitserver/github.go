@@ -30,11 +30,13 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET /pulls/{number}/reviews":           g.listReviews,
 			"POST /issues/{number}/comments":        func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 			"GET /collaborators/{login}/permission": g.getPermission,
+			"PUT /pulls/{number}/merge":             g.mergePull, "GET /rules/branches/{branch...}": g.listRules, "GET /branches/{branch}": g.getBranch,
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))
 		}
 		mux.Handle("GET"+repository+"/installation", route(g.serveApp))
 		mux.Handle("POST /api/v3/app/installations/7/access_tokens", route(g.serveApp))
+		mux.Handle("POST "+graphQLPath, g.authorize(g.queryMergeState))
 		mux.Handle("GET /api/v3/app", route(g.serveApp))
 		mux.Handle("GET /api/v3/user", g.authorize(func(*http.Request) (int, any) { return http.StatusOK, object{"id": 1} }))
 		mux.Handle("GET /api/v3/installation/repositories", g.authorize(listInstalled))
@@ -215,6 +217,9 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 		}}}
 	}
 	p.State, p.Body = cmp.Or(in.State, p.State), cmp.Or(in.Body, p.Body)
+	if r.Method != http.MethodGet {
+		g.touch(p)
+	}
 	out := g.format(p)
 	out["mergeable_state"] = "clean" // lists omit it
 	return http.StatusOK, out
@@ -226,6 +231,7 @@ func (g gitHub) addLabels(r *http.Request) (int, any) {
 		return http.StatusNotFound, "Not Found"
 	}
 	p.Labels = append(p.Labels, decode[struct{ Labels []string }](r).Labels...)
+	g.touch(p)
 	return http.StatusOK, []object{}
 }
 
@@ -247,7 +253,7 @@ func (g gitHub) format(p *PullRequest) object {
 		repository = 2
 	}
 	out := object{
-		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft,
+		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft, "updated_at": p.updateTime(),
 		"user":     p.Author.formatForGitHub(),
 		"head":     object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}},
 		"base":     object{"ref": p.Base, "repo": object{"id": 1, "private": g.isPrivate()}},

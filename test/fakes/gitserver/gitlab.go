@@ -28,6 +28,8 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"GET /merge_requests/{number}/diffs":     g.listDiffs,
 			"GET /merge_requests/{number}/notes":     g.listNotes,
 			"GET /merge_requests/{number}/reviewers": g.listReviewers,
+			"PUT /merge_requests/{number}/merge":     g.acceptMergeRequest,
+			"GET /repository/commits/{id}":           g.getMergedResult,
 			"POST /merge_requests/{number}/notes":    func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", " /api/v4/projects/{project}", 1), route(func(r *http.Request, h http.Header) (int, any) {
@@ -64,7 +66,12 @@ func (g gitLab) getProject(*http.Request, http.Header) (int, any) {
 	if g.restriction == ReadOnly {
 		level = 20
 	}
+	squash := "default_off"
+	if !g.rules.allows("merge") {
+		squash = "always"
+	}
 	return http.StatusOK, object{
+		"merge_trains_enabled": g.rules.HasQueue, "merge_pipelines_enabled": g.rules.HasQueue || g.TestsMergedResults, "squash_option": squash,
 		"default_branch": "main", "archived": g.restriction == Archived, "visibility": g.visibility,
 		"permissions": object{"project_access": object{"access_level": level}, "group_access": nil},
 	}
@@ -175,10 +182,15 @@ func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 	if labels := in["add_labels"]; labels != "" {
 		p.Labels = append(p.Labels, strings.Split(labels, ",")...)
 	}
-	out := g.format(p)
-	if p.Check != "" { // lists omit the pipeline
-		out["head_pipeline"] = object{"sha": p.Commit, "ref": p.Branch, "status": strings.Replace(p.Check, "failure", "failed", 1)}
+	if r.Method != http.MethodGet {
+		g.touch(p)
 	}
+
+	// Lists omit the pipeline and the user.
+	out := g.format(p)
+	o, _ := g.findObstacle(p)
+	out["head_pipeline"], out["user"] = g.formatPipeline(p), object{"can_merge": !g.rules.DeniesMerge}
+	out["detailed_merge_status"] = cmp.Or(o.gitLabStatus, "mergeable")
 	return http.StatusOK, out
 }
 
@@ -198,7 +210,7 @@ func (g gitLab) format(p *PullRequest) object {
 	out := object{
 		"id": 9000 + p.Number, "iid": p.Number, "title": p.Title, "description": strings.TrimSpace(p.Body), "sha": p.Commit,
 		"state": strings.Replace(p.State, "open", "opened", 1), "source_project_id": 1, "target_project_id": 1,
-		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title),
+		"source_branch": p.Branch, "target_branch": p.Base, "draft": gitLabDraft.MatchString(p.Title), "updated_at": p.updateTime(),
 		"author":  object{"id": p.Author.id(), "username": logins[p.Author]},
 		"web_url": fmt.Sprintf("%s/%s/%s/-/merge_requests/%d", g.URL, Owner, Name, p.Number),
 	}

@@ -14,5 +14,6 @@ func (s *Server) Squash(number int64) (isMerged bool) {
 
 	s.branches[p.Base] = s.addCommit(s.branches[p.Base], p.Title, s.commits[s.branches[p.Branch]].tree)
 	p.State = "merged"
+	s.touch(p)
 	return true
 }

@@ -30,6 +30,11 @@ func record(next http.Handler) http.Handler {
 	}
 
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == graphQLPath { // the descriptions have only the REST API
+			next.ServeHTTP(w, r)
+			return
+		}
+
 		request, _ := io.ReadAll(r.Body)
 		r.Body = io.NopCloser(bytes.NewReader(request))
 		response := httptest.NewRecorder()

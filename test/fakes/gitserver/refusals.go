@@ -58,7 +58,7 @@ func (s *Server) missesBranch(name string) bool {
 
 // refuse returns the status 0 if the restriction allows the request.
 func (g gitHub) refuse(r *http.Request) (int, any) {
-	isWrite, createsBranch := r.Method != http.MethodGet, strings.HasSuffix(r.URL.Path, "/git/refs")
+	isWrite, createsBranch := r.Method != http.MethodGet && r.URL.Path != graphQLPath, strings.HasSuffix(r.URL.Path, "/git/refs")
 	switch {
 	case g.restriction == SAML:
 		return http.StatusForbidden, "Resource protected by organization SAML enforcement."

@@ -19,6 +19,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 )
 
 // The repository's owner and name, and the credentials for it.
@@ -56,6 +57,13 @@ type PullRequest struct {
 	Runs []Run
 	// Reviews are the submitted reviews, oldest first.
 	Reviews []Review
+	// MergedByAPI is true if a client has merged the pull request, with the MergeMethod.
+	MergedByAPI bool
+	MergeMethod string
+	// updates is the number of the latest change among those of all pull requests.
+	updates int
+	// previousCommit is the latest earlier commit that had a check, and previousCheck is the state of that check.
+	previousCommit, previousCheck string
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -78,6 +86,8 @@ type Server struct {
 	RefusesDrafts bool
 	// HidesChecks is true for a GitHub token without the permissions for checks and statuses. Set it before the first request.
 	HidesChecks bool
+	// TestsMergedResults is true if GitLab runs pipelines on merge commits. Set it before the first request.
+	TestsMergedResults bool
 
 	mu       sync.Mutex
 	blobs    map[string]string
@@ -89,6 +99,8 @@ type Server struct {
 	// protected lists the patterns of the branches that cannot be created.
 	protected        []string
 	restriction      Restriction
+	rules            Rules
+	updates          int
 	visibility       string
 	hidesNewBranch   bool
 	requests, writes int
@@ -110,7 +122,7 @@ func start(t Cleaner, files map[string]string, newHandler func(*Server) http.Han
 	})
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.mu.Lock()
-		if s.requests++; r.Method != http.MethodGet {
+		if s.requests++; r.Method != http.MethodGet && r.URL.Path != graphQLPath {
 			s.writes++
 		}
 		intercept := s.intercept
@@ -143,7 +155,7 @@ func (s *Server) Requests() int {
 	return s.requests
 }
 
-// Writes returns the number of requests whose method is not GET.
+// Writes returns the number of requests that are neither a GET nor a GraphQL query.
 func (s *Server) Writes() int {
 	defer s.lock()()
 	return s.writes
@@ -156,7 +168,7 @@ func (s *Server) Commit(branch string, files map[string]string) {
 	s.branches[branch] = s.addCommit(parent, "Change files", s.addTree(s.commits[parent].tree, files))
 	for _, p := range s.pulls {
 		if p.Branch == branch && p.State == "open" {
-			p.setCommit(s.branches[branch])
+			s.setCommit(p, s.branches[branch])
 		}
 	}
 }
@@ -223,10 +235,31 @@ func (s *Server) setAuthor(id, name, email string) {
 	}
 }
 
-// Edit changes a pull request.
+// Edit changes a pull request. As on a real server, a change of its checks alone is no update.
 func (s *Server) Edit(number int64, change func(*PullRequest)) {
 	defer s.lock()()
-	change(s.pulls[number-1])
+	p := s.pulls[number-1]
+	before := p.hashWithoutChecks()
+	change(p)
+	if p.hashWithoutChecks() != before {
+		s.touch(p)
+	}
+}
+
+func (p *PullRequest) hashWithoutChecks() string {
+	rest := *p
+	rest.Check, rest.Runs = "", nil
+	return hash(rest)
+}
+
+// touch advances the time of a pull request's latest update by at least a second.
+func (s *Server) touch(p *PullRequest) {
+	s.updates++
+	p.updates = s.updates
+}
+
+func (p *PullRequest) updateTime() time.Time {
+	return time.Date(2026, time.January, 1, 0, 0, p.updates, 0, time.UTC)
 }
 
 // SetVisibility makes the repository "public", "internal" or "private". It starts as private.
@@ -343,6 +376,7 @@ func (s *Server) addComment(r *http.Request, invalid int) (int, any) {
 		return invalid, "body is missing"
 	}
 	p.Comments = append(p.Comments, text)
+	s.touch(p)
 	return http.StatusCreated, object{"id": len(p.Comments), "body": text}
 }
 
