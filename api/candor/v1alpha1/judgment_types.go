@@ -66,7 +66,7 @@ type PullRequestJudgment struct {
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, Downgrade, OtherUpdate,
 	// ScanPending, NeedsCRDs, TooNew, StagingFirst, RolledBack, Declined, RolloutFailed, TakenBack, Unproven, TradeOff, DataLoss,
-	// ImmutableField, UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts and failed checks are in status.pullRequest.caveat.
+	// ImmutableField, UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts, checks and reviews are in status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`
 
@@ -106,6 +106,10 @@ type Readiness struct {
 	// This field is unset if the pull request is not ready.
 	// +optional
 	EndTime metav1.Time `json:"endTime,omitzero"`
+
+	// stagingCheckTime is set if the check has also read staging's Pods, as it does just before an automatic merge.
+	// +optional
+	StagingCheckTime metav1.Time `json:"stagingCheckTime,omitzero"`
 
 	// message is the cause if the latest check has failed.
 	// +optional

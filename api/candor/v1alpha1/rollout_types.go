@@ -211,6 +211,10 @@ type PullRequestEvent struct {
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
 
+	// automatic is true if Candor itself has merged the pull request.
+	// +optional
+	Automatic bool `json:"automatic,omitempty"`
+
 	// time is the time when Candor saw the state.
 	// +required
 	Time metav1.Time `json:"time,omitzero"`

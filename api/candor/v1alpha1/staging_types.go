@@ -82,7 +82,7 @@ type Trial struct {
 	// +optional
 	SeenTime metav1.Time `json:"seenTime,omitzero"`
 
-	// interrupted is true if repeated crashes, a failed run or an outage have ended an earlier trial.
+	// interrupted is true if repeated crashes, a failed run, a failed rollout or an outage have preceded the trial, or have ended it.
 	// +optional
 	Interrupted bool `json:"interrupted,omitempty"`
 }

@@ -655,6 +655,11 @@ spec:
                 items:
                   description: PullRequestAttempt is an attempt to open a pull request.
                   properties:
+                    exempt:
+                      description: |-
+                        exempt is true if the default daily limits do not count the attempt, because Candor merges the pull request, or because staging has
+                        proven its release.
+                      type: boolean
                     expiryTime:
                       description: expiryTime is the time when the attempt no longer
                         counts against any limit.

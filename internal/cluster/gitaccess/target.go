@@ -123,9 +123,9 @@ func (s *Session) targetOf(d origins.Deployment) Target {
 }
 
 // IsRefused reports whether the target forbids all requests. The recorded repository remains accessible for an open pull
-// request, and for the comments and outcomes of an image that has lost its workloads.
+// request, and for the comments, outcomes and merges of an image that has lost its workloads.
 func (s *Session) IsRefused() bool {
-	hasTexts := len(s.Record.Others) > 0 || len(s.Record.Outcomes) > 0
+	hasTexts := len(s.Record.Others) > 0 || len(s.Record.Outcomes) > 0 || s.Record.AutomaticMerge != nil
 	needsRepository := s.Record.IsOpen() || (hasTexts && len(s.Update.Spec.Containers) == 0)
 	staysAccessible := needsRepository && s.Target.Repo != nil
 	return s.Target.Refusal != nil && !staysAccessible

@@ -4,6 +4,8 @@
 package validation
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -11,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/formats/cronspec"
 )
 
 // NamespaceSelector returns the errors in the value of spec.namespaceSelector.
@@ -18,21 +21,21 @@ func NamespaceSelector(selector *metav1.LabelSelector) field.ErrorList {
 	return validateSelector(selector, field.NewPath("spec", "namespaceSelector"))
 }
 
-// PolicySelectors returns the errors in the selectors of a SignalPolicy.
+// PolicySelectors returns the errors in the selectors and the schedule of a SignalPolicy.
 func PolicySelectors(p *candorv1alpha1.SignalPolicy) field.ErrorList {
 	if p.Spec.Fixes == nil {
 		return nil
 	}
-	return validateStaging(p.Spec.Fixes.After)
+	return append(validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge)...)
 }
 
-// ClusterPolicySelectors returns the errors in the selectors of a ClusterSignalPolicy.
+// ClusterPolicySelectors returns the errors in the selectors and the schedule of a ClusterSignalPolicy.
 func ClusterPolicySelectors(p *candorv1alpha1.ClusterSignalPolicy) field.ErrorList {
 	problems := NamespaceSelector(p.Spec.NamespaceSelector)
 	if p.Spec.Fixes == nil {
 		return problems
 	}
-	return append(problems, validateStaging(p.Spec.Fixes.After)...)
+	return slices.Concat(problems, validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge))
 }
 
 func validateStaging(after *candorv1alpha1.Staging) field.ErrorList {
@@ -40,6 +43,19 @@ func validateStaging(after *candorv1alpha1.Staging) field.ErrorList {
 		return nil
 	}
 	return validateSelector(after.NamespaceSelector, field.NewPath("spec", "fixes", "after", "namespaceSelector"))
+}
+
+func validateMerge(merge *candorv1alpha1.MergePolicy) field.ErrorList {
+	if merge == nil {
+		return nil
+	}
+
+	path := field.NewPath("spec", "fixes", "merge")
+	problems := validateSelector(merge.NamespaceSelector, path.Child("namespaceSelector"))
+	if _, err := cronspec.Parse(cmp.Or(merge.Schedule, candorv1alpha1.DefaultMergeSchedule), merge.TimeZone); err != nil {
+		problems = append(problems, field.Invalid(path, field.OmitValueType{}, err.Error()))
+	}
+	return problems
 }
 
 func validateSelector(selector *metav1.LabelSelector, path *field.Path) field.ErrorList {

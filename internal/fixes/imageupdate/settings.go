@@ -32,9 +32,10 @@ type Settings struct {
 	// RegistrySecret is the name of the Secret for registries. It can be empty.
 	RegistrySecret    string
 	PullRequestBudget *candorv1alpha1.PullRequestBudget
-	// Rules and After can be nil.
+	// Rules, After and Merge can be nil.
 	Rules *candorv1alpha1.FixRules
 	After *candorv1alpha1.Staging
+	Merge *candorv1alpha1.MergePolicy
 	// GitOpsRepo is the repository that a SignalPolicy names, or nil.
 	GitOpsRepo *candorv1alpha1.GitOpsRepo
 	// Cluster is nil for a SignalPolicy.
@@ -103,7 +104,7 @@ func SettingsOf(p *candorv1alpha1.SignalPolicy) *Settings {
 	return &Settings{
 		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: p.Spec.PullRequestBudget, GitOpsRepo: p.Spec.GitOpsRepo,
-		After: fixes.After, Provider: scanner, hasReports: hasReports,
+		After: fixes.After, Merge: fixes.Merge, Provider: scanner, hasReports: hasReports,
 	}
 }
 
@@ -114,7 +115,7 @@ func ClusterSettingsOf(p *candorv1alpha1.ClusterSignalPolicy, clusterNamespace s
 	return &Settings{
 		ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
-		After: fixes.After, Provider: scanner, hasReports: hasReports,
+		After: fixes.After, Merge: fixes.Merge, Provider: scanner, hasReports: hasReports,
 	}
 }
 

@@ -53,6 +53,19 @@ func TypeOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) UpdateTy
 	}
 }
 
+// IsWithin reports whether the update to c is certainly no larger than a scope, which defaults to Patch. A new digest for a tag such as
+// 7-alpine can be a minor version.
+func IsWithin(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, scope candorv1alpha1.UpdateScope) bool {
+	switch kind := TypeOf(u, c); {
+	case kind == UpdateMajor:
+		return false
+	case kind == UpdateMinor, kind == UpdateDigest && majorOnlyTag.MatchString(c.Tag):
+		return scope == candorv1alpha1.UpdateScopeMinor
+	default:
+		return true
+	}
+}
+
 // ListMajorChanges returns the images that get another major version with a version of a chart. c can be nil.
 func ListMajorChanges(c *candorv1alpha1.Candidate) []candorv1alpha1.ImageChange {
 	if c == nil || c.Chart == nil {

@@ -55,5 +55,13 @@ func (r *Row) hasBadVersion() bool {
 
 // lacksEvidence reports whether the recorded pull request is not ready, even if the server has no conflict or failed check.
 func (r *Row) lacksEvidence() bool {
-	return r.mayChangeMore() || r.followsDecline() || r.record.Caveat == candorv1alpha1.CaveatRetitled || r.isUnconfirmed()
+	hasUsersVeto := r.record.Caveat == candorv1alpha1.CaveatRetitled || r.record.Caveat == candorv1alpha1.CaveatChangesRequested
+	return r.mayChangeMore() || r.followsDecline() || hasUsersVeto || r.isUnconfirmed()
+}
+
+// NeedsReview reports whether a person must decide about one of u's candidates, whatever the state of its pull request. u must have a
+// status.pullRequest.
+func NeedsReview(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	_, followsDecline := imageupdate.FindObjectingDecline(u, u.Status.PullRequest, c.Version())
+	return followsDecline || imageupdate.FindLatestRollback(u) != nil || len(ListReviews(u, c)) > 0
 }

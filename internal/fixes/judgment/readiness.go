@@ -68,6 +68,8 @@ type TagCheck struct {
 	Age time.Duration
 	// Err is set if the registry could not be read.
 	Err error
+	// HasReadStaging is true if staging's Pods were read too, and HasTroubleInStaging if they do not work with the candidate.
+	HasReadStaging, HasTroubleInStaging bool
 }
 
 // NewReadiness returns the value for u's status.readiness after a check of c's tags.
@@ -76,8 +78,13 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 	checked := now.Add(-check.Age)
 	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(checked), CandidateHash: hashCandidate(c)}
 	scanEnd := c.ScanTime.Add(ScanLifetime)
+	if check.HasReadStaging {
+		next.StagingCheckTime = metav1.NewTime(now)
+	}
 
 	switch {
+	case check.HasTroubleInStaging:
+		next.Message = "Staging has Pods that do not work with this version."
 	case check.HasMoved:
 		next.Message = "A tag no longer refers to the scanned image."
 	case isContradicted(u, c):

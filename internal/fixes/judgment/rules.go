@@ -141,6 +141,7 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it to decline this version")),
 	onCaveat(candorv1alpha1.CaveatRetitled, Review, describeRetitled),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
+	onCaveat(candorv1alpha1.CaveatChangesRequested, Review, phrase("Settle the request for changes to", ", or close it to decline this version")),
 	{
 		Effect:  Forbid, // another version of Candor has stored a value that no other rule has
 		applies: func(r *Row) bool { return r.record.Caveat.IsDefect() || r.hasUnknownObjection },

@@ -190,6 +190,7 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 		result.Roots = append(result.Roots, r.String())
 		result.IsVerified = result.IsVerified && r.isProof()
 		result.ChangesTemplate = result.ChangesTemplate || changesTemplate(r, edited[i])
+		result.Workloads = append(result.Workloads, listChangedWorkloads(r, edited[i])...)
 		if input := findOutranking(r, edited[i]); input != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. %s",
 				enumerate(places), input, adviseOutranked(r, after))

@@ -161,6 +161,8 @@ type Result struct {
 	Companions []Image
 	// Siblings are other images of the same publisher that keep the running tag, such as the worker of a server.
 	Siblings []Image
+	// Workloads has the resources that get another image.
+	Workloads []Workload
 	// Unreached has the hooks and the Query's Others that can keep the running image, such as "Job/migrate".
 	Unreached []string
 	// CRDs is the API group or the URL of the CRDs that the roots apply for a controller whose image changes, or "".

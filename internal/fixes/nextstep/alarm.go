@@ -9,6 +9,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
@@ -96,6 +97,7 @@ func describeWorkload(a rollout.Alarm) Sentences {
 func describeWayBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Sentences {
 	url := FindCause(rollout.NewAlarm(u, r))
 	isMergeKnown := url != "" && isMerged(u)
+	revert := describeRevert(merge.FindMerge(u, r))
 
 	switch {
 	case r.StuckPod != "":
@@ -105,6 +107,8 @@ func describeWayBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) S
 		return say(RoleAction, own("Git has the previous version again, so check that the revert of "), linkTo(u.Status.PullRequest.URL), own(" is deployed."))
 	case rollout.IsDown(r) && !r.EndTime.IsZero():
 		return nil
+	case revert != nil:
+		return revert
 	case rollout.FailsWithBothVersions(r) && url != "":
 		return say(RoleAction, own("The previous version fails too, so look for the cause before you revert "), linkTo(url), own("."))
 	case rollout.FailsWithBothVersions(r):

@@ -72,6 +72,8 @@ type Step struct {
 	IsTradeOff bool `json:"tradeOff,omitempty"`
 	// IsExternal is true if a user or another tool opened the pull request.
 	IsExternal bool `json:"external,omitempty"`
+	// Merger is the one who merges the PullRequest. It is empty unless the policy has fixes.merge.
+	Merger candorv1alpha1.Merger `json:"merger,omitempty"`
 	// AwaitsRollout is true if Git has the fix, but the vulnerable image still runs. During a chart's upgrade, there is no Candidate.
 	AwaitsRollout bool `json:"awaitsRollout,omitempty"`
 	// Obstacle is set if a merge is not deployed without a person. The Message describes it.

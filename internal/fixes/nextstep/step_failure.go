@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/fixes/staging"
@@ -62,7 +63,7 @@ func stepOfProblem(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Ste
 	}
 
 	step.Failure = r
-	step.body = slices.Concat(describeWayBack(u, r), diagnosis)
+	step.body = slices.Concat(describeWayBack(u, r), describeAutomaticMerge(merge.FindMerge(u, r)), diagnosis)
 	return step
 }
 

@@ -27,6 +27,8 @@ const (
 	// maxAttempts is the number of attempts that an OperatingPolicy can store.
 	maxAttempts          = 1000
 	maxNamespaceAttempts = maxAttempts / 2
+	// maxExemptAttempts is the number of pull requests for one release and namespace that the default limits skip.
+	maxExemptAttempts = 3
 )
 
 // defaultFactors multiplies the default limits, but never one that a user has set. All pull requests count against the same limits, so
@@ -50,13 +52,16 @@ func warnAboutDefault(isSet bool, defaultLimit int) string {
 type budget struct {
 	limit  int
 	window time.Duration
+	// isDefault is true if no user has set the limit. The default limits protect people, so they skip the exempt attempts.
+	isDefault bool
 }
 
 func newBudget(configured *candorv1alpha1.PullRequestBudget, defaultLimit int) budget {
 	if configured == nil {
-		return budget{defaultLimit, defaultWindow}
+		return budget{defaultLimit, defaultWindow, true}
 	}
-	return budget{cmp.Or(int(configured.MaxPullRequests), defaultLimit), cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)}
+	window := cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)
+	return budget{cmp.Or(int(configured.MaxPullRequests), defaultLimit), window, !configured.HasLimit()}
 }
 
 // newNamespaceBudget has no default limit for a new exploit, because a flaw in a common library affects many images at once.
@@ -69,6 +74,26 @@ func newNamespaceBudget(configured *candorv1alpha1.PullRequestBudget, priority i
 	b := newBudget(configured, defaultLimit)
 	b.window = min(b.window, MaxWindow)
 	return b
+}
+
+// listCharged returns the attempts that stand between the budget and the next one.
+func (b budget) listCharged(next candorv1alpha1.PullRequestAttempt, attempts []candorv1alpha1.PullRequestAttempt) []candorv1alpha1.PullRequestAttempt {
+	if !b.isDefault {
+		return attempts
+	}
+	return slices.DeleteFunc(slices.Clone(attempts), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Exempt || next.Exempt })
+}
+
+// isExempt reports whether u's offer is no routine work for a person. earlier has the attempts of u's namespace. A pull request that
+// keeps being replaced loses the exemption.
+func isExempt(u *candorv1alpha1.ImageUpdate, earlier []candorv1alpha1.PullRequestAttempt) bool {
+	if !recordOf(u).MergePlan.IsByCandor() && imageupdate.StagingStateOf(u.Status.Offer()) != candorv1alpha1.StagingProven {
+		return false
+	}
+
+	release := releaseOf(u)
+	repeats := slices.DeleteFunc(slices.Clone(earlier), func(a candorv1alpha1.PullRequestAttempt) bool { return releaseIn(a) != release })
+	return len(repeats) < maxExemptAttempts
 }
 
 // resetTime returns the time when the budget has room again. The attempts must be sorted by time.
@@ -136,12 +161,14 @@ func Reserve(
 ) *Wait {
 	attempt := candorv1alpha1.PullRequestAttempt{Namespace: u.Namespace, ID: joinID(id, releaseOf(u)), Time: metav1.NewTime(now)}
 	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*candorv1alpha1.DefaultClusterPullRequests)
-	share := budget{(cluster.limit + 1) / 2, cluster.window}
+	share := budget{(cluster.limit + 1) / 2, cluster.window, cluster.isDefault}
 	namespace := newNamespaceBudget(settings.PullRequestBudget, priority)
 
 	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
 	all := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool { return idOf(a) == id })
 	own := slices.DeleteFunc(slices.Clone(all), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace != u.Namespace })
+	attempt.Exempt = isExempt(u, own)
+
 	field := "The SignalPolicy's pullRequestBudget"
 	if settings.IsCluster() {
 		field = "The ClusterSignalPolicy's fixes.pullRequestBudget"
@@ -157,9 +184,9 @@ func Reserve(
 	}
 	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit.HasLimit(), candorv1alpha1.DefaultClusterPullRequests)
 	last := slices.MaxFunc([]limit{
-		{field, namespace.resetTime(own), namespaceWarning},
-		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTimeFor(attempt, all), clusterWarning},
-		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own), clusterWarning},
+		{field, namespace.resetTime(namespace.listCharged(attempt, own)), namespaceWarning},
+		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTimeFor(attempt, cluster.listCharged(attempt, all)), clusterWarning},
+		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(share.listCharged(attempt, own)), clusterWarning},
 		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts), ""},
 		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts), ""},
 	}, func(a, b limit) int { return a.resetTime.Compare(b.resetTime) })

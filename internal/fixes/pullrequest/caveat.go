@@ -217,6 +217,8 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 			summary += " If you close it, Candor proposes " + plain(proposal.Version()) + "."
 		}
 		return summary, ""
+	case candorv1alpha1.CaveatChangesRequested:
+		return "A reviewer has requested changes.", ""
 	case candorv1alpha1.CaveatRetargeted:
 		return "Candor has judged it only for the base branch " + fault.OneLine(f.Base.Name, maxBranch) + ".", ""
 	case candorv1alpha1.CaveatRetitled:

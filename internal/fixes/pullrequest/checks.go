@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,24 +25,57 @@ const (
 
 // IsSettled reports whether the server had nothing more to report about the open pull request, so that an idle check needs no details.
 func IsSettled(r Record) bool {
-	return r.Checks != nil && r.Checks.Failed == "" && r.Checks.WatchEndTime.IsZero() && r.Caveat != candorv1alpha1.CaveatConflicting
+	if r.Checks == nil || r.Checks.Hold == candorv1alpha1.HoldPending {
+		return false
+	}
+	return r.Checks.Failed == "" && r.Checks.WatchEndTime.IsZero() && r.Caveat != candorv1alpha1.CaveatConflicting
 }
 
 // isAboutChecks is also true without a caveat. Any other caveat hides the result of the checks.
 func isAboutChecks(caveat candorv1alpha1.Caveat) bool {
-	return caveat == "" || caveat == candorv1alpha1.CaveatChecksFailed || caveat == candorv1alpha1.CaveatChecksUnreadable
+	return slices.Contains([]candorv1alpha1.Caveat{
+		"", candorv1alpha1.CaveatChecksFailed, candorv1alpha1.CaveatChangesRequested, candorv1alpha1.CaveatChecksUnreadable,
+	}, caveat)
 }
 
 func (f Facts) mustReadChecks() bool {
 	isKnown := IsSettled(f.Record) && f.Record.Checks.Commit == f.Pull.Commit && isAboutChecks(f.Record.Caveat)
 	isIdle := f.Base.IsIdle && isKnown && !f.IsWoken && !f.HasPassedSearchTime() // a check can run again for the same commit
-	return !f.HasReadChecks && !isIdle && f.Pull.Commit != ""
+	return !f.HasReadChecks && (!isIdle || MustReadReviews(f)) && f.Pull.Commit != ""
+}
+
+// MustReadReviews reports whether the pull request's reviews can have changed. Each review renews the time of its latest change.
+func MustReadReviews(f Facts) bool {
+	last := f.Record.Checks
+	if last == nil || last.StartTime.IsZero() || f.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable {
+		return true
+	}
+	return f.Pull.UpdateTime.Truncate(time.Second).After(last.UpdateTime.Time) || f.IsFresh || f.IsRetry || f.HasPassedSearchTime()
+}
+
+// ObserveReviews records whether a reviewer has requested changes. It must follow ObserveChecks.
+func ObserveReviews(f Facts, hasChangeRequest bool) Record {
+	r := f.Record
+	r.Checks = r.Checks.DeepCopy()
+	r.Checks.ChangesRequested, r.Checks.UpdateTime = hasChangeRequest, metav1.NewTime(f.Pull.UpdateTime).Rfc3339Copy()
+	return r
 }
 
 // ObserveChecks records the checks that the server has returned. isComplete is false if Candor could not read all of them.
 func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
 	r, last := f.Record, f.Record.Checks
-	r.Checks = &candorv1alpha1.PullRequestChecks{Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed)}
+	r.Checks = &candorv1alpha1.PullRequestChecks{
+		Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed),
+		Pending: checks.IsPending, Passed: checks.HasPassed, StartTime: metav1.NewTime(f.Now).Rfc3339Copy(),
+	}
+	if last != nil { // a request for changes outlasts a commit
+		r.Checks.ChangesRequested, r.Checks.UpdateTime = last.ChangesRequested, last.UpdateTime
+	}
+	if last != nil && last.Commit == r.Checks.Commit {
+		r.Checks.StartTime = cmp.Or(last.StartTime, r.Checks.StartTime)
+		r.Checks.Hold, r.Checks.HoldMessage = last.Hold, last.HoldMessage
+	}
+
 	if last != nil && last.Commit == r.Checks.Commit && checks.IsPending { // a new run hides the failure before it has a result
 		r.Checks.Failed = cmp.Or(r.Checks.Failed, last.Failed)
 	}
@@ -63,6 +97,8 @@ func (f Facts) checksCaveat() candorv1alpha1.Caveat {
 	switch {
 	case f.Record.Checks != nil && f.Record.Checks.Failed != "":
 		return candorv1alpha1.CaveatChecksFailed
+	case f.Record.Checks != nil && f.Record.Checks.ChangesRequested:
+		return candorv1alpha1.CaveatChangesRequested
 	case f.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable:
 		return candorv1alpha1.CaveatChecksUnreadable
 	default:

@@ -26,6 +26,8 @@ func NoteChange(history History, before, after Record, now time.Time) History {
 	}
 
 	event := candorv1alpha1.PullRequestEvent{State: after.State, URL: after.URL, Version: after.Tag, Time: metav1.NewTime(now).Rfc3339Copy()}
+	event.Automatic = after.State == candorv1alpha1.PullRequestMerged && after.AutomaticMerge != nil && after.AutomaticMerge.URL == after.URL
+
 	kept := history[max(len(history)+1-candorv1alpha1.MaxPullRequestEvents, 0):]
 	return append(slices.Clip(kept), event)
 }

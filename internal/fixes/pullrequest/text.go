@@ -100,6 +100,7 @@ type Description struct {
 func Body(d Description) string {
 	var b strings.Builder
 	d.writeObjections(&b)
+	d.writeMerger(&b)
 	d.writeSummary(&b)
 
 	if chart := d.Update.Status.Offer().Chart; chart != nil {

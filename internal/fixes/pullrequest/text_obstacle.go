@@ -24,11 +24,12 @@ func obstacleMarker(u *candorv1alpha1.ImageUpdate) string {
 }
 
 // HasOutdatedNotes reports whether the body of Candor's own pull request differs from the ImageUpdate's status in what no scan decides: the
-// obstacle, the objections, or the rollout in another namespace.
+// obstacle, the objections, who merges, or the rollout in another namespace.
 func HasOutdatedNotes(u *candorv1alpha1.ImageUpdate, r Record, body string) bool {
 	own, _ := splitBody(body)
 	lacksNews := lacksRunning(u, &r, own) || lacksCorrection(u, &r, own)
-	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksNews
+	hasOtherMerger := mergerLine.FindString(own) != mergerMarker(r.MergePlan)
+	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksNews || hasOtherMerger
 }
 
 func (f Facts) mustReviseNotes() bool {

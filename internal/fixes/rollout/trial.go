@@ -159,6 +159,7 @@ func (e evidence) continueTrial(r *candorv1alpha1.Rollout) candorv1alpha1.Trial 
 
 	trial := s.Continue(r.Trial, e.Renewal)
 	trial.Interrupted = trial.Interrupted || trial.StartTime.IsZero() // the workload runs, so trouble has kept the trial from beginning
+	trial.Interrupted = trial.Interrupted || !r.FailureTime.IsZero()  // another cluster learns of a recovered failure only through the trial
 	return trial
 }
 

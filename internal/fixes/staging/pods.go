@@ -160,3 +160,11 @@ func (f Facts) DependsOnPods(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Ca
 	isUnknown := imageupdate.StagingStateOf(c) == candorv1alpha1.StagingUnknown || len(f.listOwnWitnesses(u)) == 0
 	return len(f.Surveys) > 0 && (isUnknown || slices.ContainsFunc(slices.Collect(maps.Keys(f.Surveys)), hasPods))
 }
+
+// HasTrouble reports whether the Surveys show Pods with u's candidate that crash, or do not work. A witness can lag behind them.
+func (f Facts) HasTrouble(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(f.Surveys)), func(survey *rollout.Survey) bool {
+		e := f.readPods(u, c, survey)
+		return e.likeness != different && (e.trial.Interrupted || e.trial.StartTime.IsZero())
+	})
+}

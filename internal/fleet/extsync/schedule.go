@@ -14,9 +14,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
-	_ "time/tzdata" // for images without a time zone database
 
-	"github.com/robfig/cron/v3"
+	"github.com/candor-dev/candor/internal/formats/cronspec"
 )
 
 const (
@@ -31,14 +30,11 @@ const (
 	maxCronJitter = 30 * time.Second
 )
 
-var parser = cron.NewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow)
-
 // Schedule determines when records are fetched. Use ParseSchedule to create one.
 type Schedule struct {
 	// interval is the time between fetches. It is zero for a cron expression.
 	interval time.Duration
-	cron     cron.Schedule
-	zone     *time.Location
+	cron     *cronspec.Schedule
 	// IsTooShort is true if the requested interval was shorter than MinInterval, which is used instead.
 	IsTooShort bool
 }
@@ -57,9 +53,8 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 			text, timeZone = strings.TrimSpace(rest), inline
 		}
 	}
-	zone, err := time.LoadLocation(timeZone)
-	if err != nil || zone == time.Local {
-		return Schedule{}, fmt.Errorf("timeZone: %q is not a known time zone: use a name such as Europe/Berlin, or omit timeZone to use UTC", timeZone)
+	if _, err := cronspec.LoadZone(timeZone); err != nil {
+		return Schedule{}, err
 	}
 	if interval, err := time.ParseDuration(text); err == nil {
 		if interval <= 0 {
@@ -73,15 +68,8 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	if len(strings.Fields(text)) != 5 || strings.Contains(text, "TZ=") {
 		return Schedule{}, fmt.Errorf("schedule: %q is neither an interval, such as 10m, nor a cron expression with five fields, such as 0 * * * *", text)
 	}
-	parsed, err := parser.Parse(text)
-	if err != nil {
-		return Schedule{}, fmt.Errorf("schedule: %q is not a valid cron expression: %w", text, err)
-	}
-	s := Schedule{cron: parsed, zone: zone}
-	if s.nextStart(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
-		return Schedule{}, fmt.Errorf("schedule: %q never occurs: check the day and the month", text)
-	}
-	return s, nil
+	parsed, err := cronspec.Parse(text, timeZone)
+	return Schedule{cron: parsed}, err
 }
 
 // Next returns the time of the next fetch, given the time of the last fetch. To spread the load, Next varies intervals by up to 10% and
@@ -108,16 +96,14 @@ func (s Schedule) Interval(now time.Time) time.Duration {
 // nextCron returns the cron expression's next activation time and the interval between that activation and the following one. The cron
 // library searches only five years ahead, so nextCron assumes an interval of one year if there is no match.
 func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Duration) {
-	if start = s.nextStart(after); start.IsZero() {
+	if start = s.cron.Next(after); start.IsZero() {
 		return after.Add(year), year
 	}
-	if following := s.nextStart(start); !following.IsZero() {
+	if following := s.cron.Next(start); !following.IsZero() {
 		return start, following.Sub(start)
 	}
 	return start, year
 }
-
-func (s Schedule) nextStart(after time.Time) time.Time { return s.cron.Next(after.In(s.zone)) }
 
 // pseudoRandom returns a duration in [0, limit). The same arguments always produce the same result.
 func pseudoRandom(limit time.Duration, at time.Time, uid string) time.Duration {

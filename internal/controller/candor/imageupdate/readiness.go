@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -29,7 +30,8 @@ func (r *Reconciler) renewScan(_ context.Context, p *progress) error {
 	return nil
 }
 
-// renewReadiness checks the tags of a pull request that could be ready. If one has moved, a search finds the new image.
+// renewReadiness checks the tags of a pull request that could be ready. If one has moved, a search finds the new image. Before an
+// automatic merge, it also reads staging's Pods.
 func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
 	claimed := judgment.FindClaimed(u)
@@ -38,7 +40,8 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 		return nil
 	}
 
-	if !judgment.IsTagCheckDue(u, claimed, now) {
+	confirmsMerge := merge.NeedsConfirmation(u, now)
+	if !confirmsMerge && !judgment.IsTagCheckDue(u, claimed, now) {
 		p.recheck = lifecycle.Earliest(p.recheck, lifecycle.UntilTime(u.Status.Readiness.CheckTime.Add(judgment.TagCheckInterval), now))
 		return nil
 	}
@@ -46,6 +49,13 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 	check := r.checkTags(ctx, p, claimed, now)
 	if _, isFault := errors.AsType[*fault.Fault](check.Err); check.Err != nil && !isFault {
 		return check.Err
+	}
+
+	if check.HasReadStaging = confirmsMerge; confirmsMerge {
+		var err error
+		if check.HasTroubleInStaging, err = r.staging.hasTrouble(ctx, p, claimed); err != nil {
+			return err
+		}
 	}
 
 	u.Status.Readiness = judgment.NewReadiness(u, claimed, check, now)

@@ -34,6 +34,8 @@ const (
 	indexImage = "image"
 	// surveyTTL is how long all ImageUpdates share one reading of the Pods in staging.
 	surveyTTL = 15 * time.Minute
+	// confirmationAge is how long the merges that follow each other share such a reading.
+	confirmationAge = 15 * time.Second
 )
 
 func imageKeys(u *candorv1alpha1.ImageUpdate) []string {
@@ -56,7 +58,7 @@ type stagingReader struct {
 // findStagingVersion lets a search keep the version that staging has, even if many releases have followed it. A version that staging
 // has taken since the last search makes the next one due, so that no earlier candidate overtakes it.
 func (r stagingReader) findStagingVersion(ctx context.Context, p *progress) error {
-	facts, err := r.readFacts(ctx, p)
+	facts, err := r.readFacts(ctx, p, surveyTTL)
 	if facts == nil {
 		return err
 	}
@@ -73,7 +75,7 @@ func (r stagingReader) findStagingVersion(ctx context.Context, p *progress) erro
 // apply sets the stagingResult of each candidate, and withdraws an offer that must wait.
 func (r stagingReader) apply(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
-	facts, err := r.readFacts(ctx, p)
+	facts, err := r.readFacts(ctx, p, surveyTTL)
 	if err != nil {
 		return err
 	}
@@ -120,8 +122,14 @@ func (r stagingReader) markAlarms(ctx context.Context, u *candorv1alpha1.ImageUp
 	return nil
 }
 
-// readFacts returns nil if the update waits for no staging.
-func (r stagingReader) readFacts(ctx context.Context, p *progress) (*staging.Facts, error) {
+// hasTrouble reads staging's Pods now.
+func (r stagingReader) hasTrouble(ctx context.Context, p *progress, c *candorv1alpha1.Candidate) (bool, error) {
+	facts, err := r.readFacts(ctx, p, confirmationAge)
+	return facts != nil && facts.HasTrouble(p.u, c), err
+}
+
+// readFacts returns nil if the update waits for no staging. maxAge applies to the reading of the Pods.
+func (r stagingReader) readFacts(ctx context.Context, p *progress, maxAge time.Duration) (*staging.Facts, error) {
 	u, after := p.u, p.settings.After
 	if after == nil || staging.ListsCluster(after, r.cluster) {
 		return nil, nil
@@ -142,7 +150,7 @@ func (r stagingReader) readFacts(ctx context.Context, p *progress) (*staging.Fac
 	})
 
 	for name, namespaceLabels := range namespaces {
-		facts.Surveys[name], err = r.survey(ctx, u, surveyKey{imageupdate.ProviderOf(u), name, ownerLabel, namespaceLabels[ownerLabel]})
+		facts.Surveys[name], err = r.survey(ctx, u, surveyKey{imageupdate.ProviderOf(u), name, ownerLabel, namespaceLabels[ownerLabel]}, maxAge)
 		if err != nil {
 			return nil, err
 		}
@@ -182,8 +190,8 @@ func (r stagingReader) listRelated(ctx context.Context, u *candorv1alpha1.ImageU
 }
 
 // survey reads the Pods of a staging namespace. The reports add the images of workloads that have none now.
-func (r stagingReader) survey(ctx context.Context, u *candorv1alpha1.ImageUpdate, key surveyKey) (*rollout.Survey, error) {
-	if cached, isCached := r.surveys.Get(key); isCached {
+func (r stagingReader) survey(ctx context.Context, u *candorv1alpha1.ImageUpdate, key surveyKey, maxAge time.Duration) (*rollout.Survey, error) {
+	if cached, isCached := r.surveys.Get(key); isCached && r.Clock.Since(cached.(*rollout.Survey).Time) <= maxAge {
 		return cached.(*rollout.Survey), nil
 	}
 

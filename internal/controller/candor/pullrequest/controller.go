@@ -36,6 +36,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/renderattempts"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
@@ -85,6 +86,10 @@ type Reconciler struct {
 	startTime time.Time
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
+	// mergeTurns has a *sync.Mutex for each repository, which a check holds from its last reading until its merge.
+	mergeTurns sync.Map
+	// reverting ensures that a failed merge gets only one pull request that goes back.
+	reverting sync.Mutex
 	// lastQueue is the latest reading of the queue.
 	lastQueue atomic.Pointer[pullrequest.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
@@ -107,6 +112,8 @@ type inputs struct {
 	update *candorv1alpha1.ImageUpdate
 	// settings is nil unless pull requests are enabled.
 	settings *imageupdate.Settings
+	// merging is nil unless the settings have fixes.merge.
+	merging *merge.Settings
 	// operating is empty if there is no OperatingPolicy.
 	operating *candorv1alpha1.OperatingPolicy
 }
@@ -123,6 +130,13 @@ func (r *Reconciler) readInputs(ctx context.Context, reader client.Reader, key c
 	}
 	if settings != nil && settings.Mode == candorv1alpha1.FixModePullRequest {
 		in.settings = settings
+	}
+	if in.settings != nil && in.settings.Merge != nil {
+		namespaceLabels, err := cache.GetNamespaceLabels(ctx, reader, key.Namespace)
+		if err != nil {
+			return in, err
+		}
+		in.merging = merge.SettingsFor(in.settings, r.Cluster, namespaceLabels)
 	}
 	operating, err := cache.GetOperatingPolicy(ctx, reader)
 	if operating != nil {
@@ -156,6 +170,9 @@ func (in inputs) hash() string {
 	if obstacle.IsDeployerFailing(u) {
 		proposed += string(candorv1alpha1.FailureDeployer)
 	}
+	if in.merging != nil {
+		proposed += pullrequest.Hash(in.merging)
+	}
 
 	return pullrequest.Hash(
 		editVersion, proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry], in.settings.Rules,
@@ -163,7 +180,8 @@ func (in inputs) hash() string {
 	)
 }
 
-// hashWithScan also changes with each scan that outdates the description of Candor's pull request, and with each outcome to write.
+// hashWithScan also changes with each scan that outdates the description of Candor's pull request, with each outcome to write, and with the
+// failure of an automatic merge.
 func (c *check) hashWithScan(ctx context.Context) string {
 	hash := c.hash()
 	if pullrequest.HoldsPlace(&c.record) && pullrequest.HasOutdatedText(c.update, c.record) {
@@ -171,6 +189,9 @@ func (c *check) hashWithScan(ctx context.Context) string {
 	}
 	if due := c.listDueOutcomes(ctx); len(due) > 0 {
 		hash = pullrequest.Hash(hash, due)
+	}
+	if pullrequest.NeedsRevert(c.facts()) {
+		hash = pullrequest.Hash(hash, c.record.AutomaticMerge.URL)
 	}
 	return hash
 }
@@ -219,9 +240,10 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 		c.record = pullrequest.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	if err := c.readSiblings(ctx); err != nil {
+	if err := errors.Join(c.readSiblings(ctx), c.readSurroundings(ctx)); err != nil {
 		return ctrl.Result{}, err
 	}
+	c.record = pullrequest.AdoptMerge(c.facts())
 	c.isPeriodic = c.record.InputsHash == c.hashWithScan(ctx) && !pullrequest.HasNewJudgments(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
@@ -274,6 +296,7 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 	now := c.Clock.Now()
 	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}), now)
 	c.record.InputsHash = c.hashWithScan(ctx)
+	result.Recheck = lifecycle.Earliest(result.Recheck, pullrequest.MergeRecheck(c.record, now))
 	switch scheduled := ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).NextCheckTime; {
 	case c.isPoll && result.KeepsSchedule && now.Before(scheduled.Time): // a poll without news then writes nothing
 		c.record.NextCheckTime = scheduled
@@ -308,6 +331,9 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 		c.Metrics.countTransition(reason)
 		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}
+	if err == nil && c.hasConfirmedMerge {
+		c.Metrics.countMerge(mergeDone)
+	}
 	return client.IgnoreNotFound(err)
 }
 
@@ -332,6 +358,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueUpdates, specChanged).
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueGroup}).
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueRelease}).
+		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueWaiting}).
 		WatchesRawSource(source.Func(r.start)).
 		Complete(r)
 	ender := &renderattempts.Ender{Client: r.Client, APIReader: r.APIReader, Process: r.Process, Field: attemptIn}

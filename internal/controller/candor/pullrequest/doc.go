@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package pullrequest opens, revises and closes the pull requests for ImageUpdates, and comments on those of users and other tools. It has
-// the requests and the writes. Package fixes/pullrequest chooses each step, and has all texts.
+// Package pullrequest opens, revises, merges and closes the pull requests for ImageUpdates, and comments on those of users and other tools.
+// It has the requests and the writes. Package fixes/pullrequest chooses each step, and has all texts.
 //
 // # Where to start
 //
@@ -14,6 +14,8 @@
 //	branches.go                find earlier branches and pull requests, also if the status was lost
 //	limits.go                  wait for the proposal's turn, and charge the budgets
 //	write.go                   commit, open, revise, replace and close
+//	merge.go                   read everything again, record the request, and merge
+//	revert.go                  open and close the pull request that goes back after a failed merge
 //	disclosure.go              find out whether a text may name vulnerabilities
 //	explanation.go             read the LLM's passage for a description
 //	annotate.go                add labels and comments

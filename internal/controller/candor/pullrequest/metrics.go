@@ -11,7 +11,7 @@ import (
 )
 
 // Metrics counts pull requests and the requests to Git servers.
-type Metrics struct{ requests, changes *prometheus.CounterVec }
+type Metrics struct{ requests, changes, merges *prometheus.CounterVec }
 
 // NewMetrics creates the metrics. The caller must register them.
 func NewMetrics() *Metrics {
@@ -22,12 +22,15 @@ func NewMetrics() *Metrics {
 		changes: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "candor_pull_request_transitions_total", Help: "Number of times that the PullRequest condition of an ImageUpdate changed, by the new reason.",
 		}, []string{"reason"}),
+		merges: prometheus.NewCounterVec(prometheus.CounterOpts{
+			Name: "candor_automatic_merges_total", Help: "Number of Candor's own requests to merge a pull request, by result (merged or refused).",
+		}, []string{"result"}),
 	}
 }
 
 // Collectors returns all metrics for registration.
 func (m *Metrics) Collectors() []prometheus.Collector {
-	return []prometheus.Collector{m.requests, m.changes}
+	return []prometheus.Collector{m.requests, m.changes, m.merges}
 }
 
 // CountRequest counts a request to a Git server.
@@ -40,3 +43,8 @@ func (m *Metrics) CountRequest(method string, status int) {
 }
 
 func (m *Metrics) countTransition(reason string) { m.changes.WithLabelValues(reason).Inc() }
+
+// Results of a request to merge.
+const mergeDone, mergeRefused = "merged", "refused"
+
+func (m *Metrics) countMerge(result string) { m.merges.WithLabelValues(result).Inc() }

@@ -1,0 +1,168 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package merge
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/obstacle"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
+)
+
+// This file has the conditions that depend on other ImageUpdates.
+
+const (
+	// idleTime is how long a deployed version can take to get its first Pod. A CronJob or a workload without replicas holds up nothing later.
+	idleTime = time.Hour
+	// sightTime is how long Candor can take to record a rollout after the vulnerable image has lost its Findings.
+	sightTime = 2 * time.Minute
+)
+
+// progress is how far an ImageUpdate's latest merge has come.
+type progress int
+
+const (
+	// settled means that there is no merge, or nothing more to wait for.
+	settled progress = iota
+	// underWay means that the merge is requested, or does not run yet.
+	underWay
+	// stalled means that Candor's own merge is not deployed after a day.
+	stalled
+	// broken means that a workload has an alarm, or that the rollout of Candor's own merge is blocked.
+	broken
+)
+
+func recordOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.PullRequestStatus {
+	return cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{})
+}
+
+// findLatestMerge ignores a merge that was reverted.
+func findLatestMerge(u *candorv1alpha1.ImageUpdate) (candorv1alpha1.PullRequestEvent, bool) {
+	for _, event := range slices.Backward(u.Status.PullRequestHistory) {
+		if event.State == candorv1alpha1.PullRequestMerged || event.State == candorv1alpha1.PullRequestReverted {
+			return event, event.State == candorv1alpha1.PullRequestMerged
+		}
+	}
+	return candorv1alpha1.PullRequestEvent{}, false
+}
+
+func progressOf(u *candorv1alpha1.ImageUpdate, now time.Time) progress {
+	merged, isMerged := findLatestMerge(u)
+	request := recordOf(u).AutomaticMerge
+
+	switch problem := rollout.FindProblem(u); {
+	case problem != nil && (rollout.IsAlarm(problem) || merged.Automatic):
+		return broken
+	case request != nil && !request.Confirmed:
+		return underWay
+	case !isMerged, problem != nil:
+		return settled
+	}
+
+	rollouts := slices.DeleteFunc(slices.Clone(u.Status.Rollouts), func(r candorv1alpha1.Rollout) bool { return r.Version() != merged.Version })
+	isStarting := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool {
+		return r.State == candorv1alpha1.RolloutStarting && r.EndTime.IsZero() && now.Sub(r.StartTime.Time) < idleTime
+	})
+	hasGoneBack := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() })
+	isUndeployed := rollout.AwaitsDeployment(u, merged.Version) && !hasGoneBack
+
+	switch age := now.Sub(merged.Time.Time); {
+	case isStarting, len(rollouts) == 0 && age < sightTime, isUndeployed && age < patience:
+		return underWay
+	case isUndeployed && merged.Automatic:
+		return stalled
+	default:
+		return settled
+	}
+}
+
+// hasInNamespace includes the Update itself, whose previous version can have failed.
+func hasInNamespace(wanted progress) func(*subject) bool {
+	return func(s *subject) bool {
+		return progressOf(s.Update, s.Now) == wanted || slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
+			return other.Namespace == s.Update.Namespace && (progressOf(other, s.Now) == wanted || (wanted == underWay && s.yieldsTo(other)))
+		})
+	}
+}
+
+// isNext reports whether u only awaits the last reading before its merge.
+func isNext(u *candorv1alpha1.ImageUpdate) bool {
+	isChecked := meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	return isChecked && recordOf(u).Ownership() == candorv1alpha1.OwnPullRequest && recordOf(u).MergePlan.HasReason(candorv1alpha1.MergeConfirming)
+}
+
+// yieldsTo lets one update at a time ask for the last reading, because all but one of those readings would be wasted.
+func (s *subject) yieldsTo(other *candorv1alpha1.ImageUpdate) bool {
+	isFirst := cmp.Or(cmp.Compare(s.Update.Namespace, other.Namespace), cmp.Compare(s.Update.Name, other.Name)) < 0
+	hasTurn := s.record.MergePlan.HasReason(candorv1alpha1.MergeDue) || (isFirst && s.record.MergePlan.HasReason(candorv1alpha1.MergeConfirming))
+	return isNext(other) && !hasTurn
+}
+
+// awaitsCanary also waits for a canary that has failed, because the objection takes a moment to arrive.
+func (s *subject) awaitsCanary() bool {
+	digests := rollout.ListDigests(s.Update, s.candidate)
+
+	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
+		takesRelease := slices.Contains(digests, recordOf(other).Digest) || hasRollout(other, digests, func(candorv1alpha1.Rollout) bool { return true })
+		if !takesRelease || other.Namespace == s.Update.Namespace || !s.LearnsFrom(other.Namespace) {
+			return false
+		}
+
+		isRollingOut := progressOf(other, s.Now) == underWay && obstacle.Of(other) == nil
+		return isRollingOut || rollout.FindAlarm(other) != nil || s.yieldsTo(other)
+	})
+}
+
+func hasRollout(u *candorv1alpha1.ImageUpdate, digests []string, matches func(candorv1alpha1.Rollout) bool) bool {
+	return slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool { return slices.Contains(digests, r.Digest) && matches(r) })
+}
+
+// hasFailedBefore outlasts a recovery, which ends the objection for people. A version that crashes every other day passes a day's trial.
+func (s *subject) hasFailedBefore() bool {
+	if ptr.Deref(s.candidate.StagingResult, candorv1alpha1.StagingResult{}).Trial.Interrupted {
+		return true
+	}
+
+	digests := rollout.ListDigests(s.Update, s.candidate)
+	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
+		return hasRollout(other, digests, func(r candorv1alpha1.Rollout) bool { return !r.FailureTime.IsZero() }) && s.LearnsFrom(other.Namespace)
+	})
+}
+
+// reachesOthers is also true if the other namespace is selected. Each namespace needs its own proof and its own turn.
+func (s *subject) reachesOthers() bool {
+	if s.record.Risk == candorv1alpha1.RiskOtherNamespaces || ptr.Deref(s.record.OtherEnvironments, true) {
+		return true
+	}
+
+	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
+		hasSameValue := recordOf(other).PlaceHash == s.record.PlaceHash && len(other.Spec.Containers) > 0
+		return hasSameValue && other.Namespace != s.Update.Namespace
+	})
+}
+
+// AwaitsOthers reports whether a change to another ImageUpdate can end u's wait.
+func AwaitsOthers(u *candorv1alpha1.ImageUpdate) bool {
+	reasons := []candorv1alpha1.MergeReason{
+		candorv1alpha1.MergePaused, candorv1alpha1.MergePrevious, candorv1alpha1.MergeCanary, candorv1alpha1.MergeNotDeployed,
+	}
+	return slices.ContainsFunc(reasons, recordOf(u).MergePlan.HasReason)
+}
+
+// MayEndWait reports whether a change to an ImageUpdate concerns those for which AwaitsOthers is true.
+func MayEndWait(before, after *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	return progressOf(before, now) != progressOf(after, now) || (isNext(before) && !isNext(after))
+}
+
+// isSameOrigin reports whether two ImageUpdates are deployed together, as the images of one release are.
+func isSameOrigin(a, b *candorv1alpha1.ImageUpdate) bool {
+	return a.Namespace == b.Namespace && imageupdate.OriginKey(a.Status.Origin) == imageupdate.OriginKey(b.Status.Origin)
+}
