@@ -99,6 +99,7 @@ nav:
   - Connect Candor to Git: guides/findings/git.md
   - Review and merge a pull request: guides/findings/pull-requests.md
   - Update staging first: guides/findings/staging.md
+  - Let Candor merge routine fixes: guides/findings/merge.md
   - Fix images that you build yourself: guides/findings/own-images.md
   - Give Candor access to a private registry: guides/findings/private-registries.md
   - Use a cloud identity for your registry: guides/findings/cloud-identity.md

@@ -63,6 +63,12 @@ spec:
     #
     # after: {namespaceSelector: {matchLabels: {environment: staging}}, hours: 24}
 
+    # To let Candor merge its own pull requests for patch versions, use the mode PullRequest, uncomment "after" and "merge", and keep
+    # minimumAgeHours. Label staging first, and production later. Candor merges from 09:00 to 14:59, Monday to Thursday.
+    #   kubectl label namespace shop-staging candor.dev/merge=true
+    #
+    # merge: {namespaceSelector: {matchLabels: {candor.dev/merge: "true"}}, timeZone: UTC}
+
     # For the mode PullRequest, store a token that can write contents and pull requests, and list the repositories that Candor may change.
     # For another server than github.com, change allowedGitHosts above. If it is self-hosted, also set "provider" to github, gitlab or gitea.
     #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt

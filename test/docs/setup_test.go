@@ -80,5 +80,6 @@ func TestTheOptionalLinesOfTheSetupCanBeUncommented(t *testing.T) {
 		HaveField("OwnerLabel", "team"), HaveField("Mode", candorv1alpha1.ModeAudit)))
 	g.Expect(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec).To(And(
 		HaveField("Sinks", HaveLen(1)), HaveField("Fixes.Repositories", HaveLen(1)),
-		HaveField("Fixes.After.NamespaceSelector.MatchLabels", HaveKeyWithValue("environment", "staging"))))
+		HaveField("Fixes.After.NamespaceSelector.MatchLabels", HaveKeyWithValue("environment", "staging")),
+		HaveField("Fixes.Merge.NamespaceSelector.MatchLabels", HaveKeyWithValue("candor.dev/merge", "true"))))
 }

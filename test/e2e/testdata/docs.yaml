@@ -7,6 +7,7 @@ excludedPages:
 - docs/guides/findings/jira.md # test/integration/tickets
 - docs/guides/findings/clusters.md # test/integration/clusters
 - docs/guides/findings/staging.md # requires a second environment; test/demo and test/integration/fixes
+- docs/guides/findings/merge.md # requires a second environment; test/demo and test/integration/fixes
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
 - docs/operations/olm.md       # olm_test.go and olm_guide_test.go
 - docs/operations/olm-fleet.md # olm_test.go
