@@ -97,7 +97,7 @@ const (
 	MergeRequested MergeReason = "Requested"
 	// MergeAudit means that the OperatingPolicy is in Audit mode.
 	MergeAudit MergeReason = "Audit"
-	// MergePaused means that an earlier update in the namespace has failed or is blocked.
+	// MergePaused means that one of the workloads fails already, or that an earlier update in the namespace has failed or is blocked.
 	MergePaused MergeReason = "Paused"
 	// MergeChecks means that the checks have not passed, or may not have started.
 	MergeChecks MergeReason = "Checks"

@@ -152,8 +152,9 @@ var waits = []condition{
 		isUnmet: func(s *subject) bool { return s.IsAudit },
 	},
 	{
-		reason: candorv1alpha1.MergePaused, clause: "once the namespace has no failed or blocked update",
-		isUnmet: hasInNamespace(broken),
+		// A workload that fails already cannot show whether the version works.
+		reason: candorv1alpha1.MergePaused, clause: "once its workloads work, and the namespace has no failed or blocked update",
+		isUnmet: func(s *subject) bool { return len(s.Update.Status.FailingWorkloads) > 0 || hasInNamespace(broken)(s) },
 	},
 	{
 		reason: candorv1alpha1.MergeChecks, clause: "once its checks have passed, or after an hour without checks",

@@ -69,7 +69,11 @@ func progressOf(u *candorv1alpha1.ImageUpdate, now time.Time) progress {
 
 	rollouts := slices.DeleteFunc(slices.Clone(u.Status.Rollouts), func(r candorv1alpha1.Rollout) bool { return r.Version() != merged.Version })
 	isStarting := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool {
-		return r.State == candorv1alpha1.RolloutStarting && r.EndTime.IsZero() && now.Sub(r.StartTime.Time) < idleTime
+		limit := idleTime
+		if !r.ContainerStartTime.IsZero() { // a DaemonSet can take hours to replace its Pods
+			limit = patience
+		}
+		return r.State == candorv1alpha1.RolloutStarting && r.EndTime.IsZero() && now.Sub(r.StartTime.Time) < limit
 	})
 	hasGoneBack := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() })
 	isUndeployed := rollout.AwaitsDeployment(u, merged.Version) && !hasGoneBack
@@ -106,18 +110,20 @@ func (s *subject) yieldsTo(other *candorv1alpha1.ImageUpdate) bool {
 	return isNext(other) && !hasTurn
 }
 
-// awaitsCanary also waits for a canary that has failed, because the objection takes a moment to arrive.
+// awaitsCanary also waits for a canary that is down with the release, even if nothing shows that the release is the cause.
 func (s *subject) awaitsCanary() bool {
 	digests := rollout.ListDigests(s.Update, s.candidate)
 
 	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
 		takesRelease := slices.Contains(digests, recordOf(other).Digest) || hasRollout(other, digests, func(candorv1alpha1.Rollout) bool { return true })
-		if !takesRelease || other.Namespace == s.Update.Namespace || !s.LearnsFrom(other.Namespace) {
+		if !takesRelease || !s.LearnsFrom(other.Namespace) {
 			return false
 		}
 
 		isRollingOut := progressOf(other, s.Now) == underWay && obstacle.Of(other) == nil
-		return isRollingOut || rollout.FindAlarm(other) != nil || s.yieldsTo(other)
+		alarm := rollout.FindAlarm(other)
+		isDown := alarm != nil && slices.Contains(digests, alarm.Digest)
+		return isRollingOut || isDown || s.yieldsTo(other)
 	})
 }
 
@@ -132,9 +138,15 @@ func (s *subject) hasFailedBefore() bool {
 	}
 
 	digests := rollout.ListDigests(s.Update, s.candidate)
-	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
-		return hasRollout(other, digests, func(r candorv1alpha1.Rollout) bool { return !r.FailureTime.IsZero() }) && s.LearnsFrom(other.Namespace)
-	})
+	hasCrashed := func(r candorv1alpha1.Rollout) bool { return !r.FailureTime.IsZero() || r.Trial.Interrupted }
+	isInNamespace := func(u *candorv1alpha1.ImageUpdate) bool {
+		return hasRollout(u, digests, hasCrashed) && s.LearnsFrom(u.Namespace)
+	}
+	isInCluster := func(o candorv1alpha1.ClusterOutcome) bool {
+		return (o.Trial.Interrupted || o.State == candorv1alpha1.StagingDown) && rollout.HasID(s.Update, s.candidate, o.Release)
+	}
+
+	return isInNamespace(s.Update) || slices.ContainsFunc(s.Others, isInNamespace) || slices.ContainsFunc(s.record.OtherOutcomes, isInCluster)
 }
 
 // reachesOthers is also true if the other namespace is selected. Each namespace needs its own proof and its own turn.

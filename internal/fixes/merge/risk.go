@@ -4,6 +4,7 @@
 package merge
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,9 +40,7 @@ func RiskOf(f Facts, e Edit) candorv1alpha1.EditRisk {
 	case isDeployedTwice(f) && hasFile(func(file string) bool { return isInOrigin(f.Update, file) && !slices.Contains(e.ValuesFiles, file) }):
 		return candorv1alpha1.RiskOtherNamespaces
 	// Clusters often share a directory, such as that of their add-ons, and no cluster sees what another one deploys.
-	case hasFile(func(file string) bool {
-		return !strings.Contains(strings.ToLower(e.Base+" "+file), strings.ToLower(f.Settings.StagingCluster))
-	}):
+	case f.Settings.StagingCluster != "" && hasFile(func(file string) bool { return !hasName(e.Base+" "+file, f.Settings.StagingCluster) }):
 		return candorv1alpha1.RiskOtherClusters
 	case hasWorkload(func(w manifest.Workload) bool { return w.HasClaim }):
 		return candorv1alpha1.RiskVolumeClaim
@@ -50,6 +49,14 @@ func RiskOf(f Facts, e Edit) candorv1alpha1.EditRisk {
 	default:
 		return candorv1alpha1.RiskNone
 	}
+}
+
+var separators = regexp.MustCompile(`[^\pL\d]+`)
+
+// hasName compares whole words, so that device-plugin.yaml is not named after the cluster dev.
+func hasName(text, name string) bool {
+	words := func(s string) string { return separators.ReplaceAllString(" "+strings.ToLower(s)+" ", " ") }
+	return strings.Contains(words(text), words(name))
 }
 
 // isDeployedTwice reports whether another Kustomization or Application deploys the Update's directory to another namespace. The Update's
