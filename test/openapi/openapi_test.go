@@ -24,6 +24,7 @@ const client = "./internal/fixes/forge"
 var rareOperations = []string{
 	"apps/create-installation-access-token", "issues/add-labels", "actions/list-workflow-runs-for-repo",
 	"apps/list-repos-accessible-to-installation", "pulls/list-reviews", "repos/get-collaborator-permission-level",
+	"pulls/merge", "repos/get-branch-rules", "repos/get-branch",
 }
 
 func findDescriptions(t *testing.T) string {

@@ -4,6 +4,7 @@
 package forge_test
 
 import (
+	"net/http"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -43,5 +44,59 @@ func TestOnlyTheNewestRunOfACheckCounts(t *testing.T) {
 				g.Expect(s.Requests()).To(Equal(1 + 2))
 			})
 		}
+	}
+}
+
+func TestOnlyASuccessCountsAsPassed(t *testing.T) {
+	onFakes(t, func(g *WithT, s *gitserver.Server, m merger) {
+		g.Expect(m.GetChecks(m.t.Context(), m.read(1))).To(BeZero(), "no check has started")
+
+		for state, want := range map[string]forge.Checks{"success": {HasPassed: true}, "skipped": {}, "pending": {IsPending: true}} {
+			setCheck(s, state)
+			g.Expect(m.GetChecks(m.t.Context(), m.read(1))).To(Equal(want), state)
+		}
+	})
+}
+
+func TestABlockedPipelineOrAnUnknownStateIsPendingOnGitLab(t *testing.T) {
+	s, m := startWithPull(t, forge.GitLab)
+	for _, state := range []string{"manual", "scheduled", "unheard_of"} {
+		setCheck(s, state)
+		NewWithT(t).Expect(m.GetChecks(t.Context(), m.read(1))).To(Equal(forge.Checks{IsPending: true}), state)
+	}
+}
+
+func TestChecksThatGitHubHasNotListedMayFail(t *testing.T) {
+	g := NewWithT(t)
+	s, m := startWithPull(t, forge.GitHub)
+	setCheck(s, "success")
+
+	respond(s, "/status", http.StatusOK, `{"total_count": 101, "statuses": [{"context": "lint", "state": "success"}]}`)
+	g.Expect(m.GetChecks(t.Context(), m.read(1))).To(HaveField("IsPending", true))
+
+	respond(s, "/check-runs", http.StatusOK, `{"total_count": 101, "check_runs": [{"name": "lint", "conclusion": "success"}]}`)
+	g.Expect(m.GetChecks(t.Context(), m.read(1))).To(HaveField("IsPending", true))
+
+	respond(s, "/status", http.StatusForbidden, `{}`)
+	checks, err := m.GetChecks(t.Context(), m.read(1))
+	g.Expect(err).To(HaveOccurred())
+	g.Expect(checks.HasPassed).To(BeFalse())
+}
+
+func TestThePipelineOfAnotherCommitIsNoResultOnGitLab(t *testing.T) {
+	for _, testsMergedResults := range []bool{false, true} {
+		g := NewWithT(t)
+		s, m := startWithPull(t, forge.GitLab)
+		s.TestsMergedResults = testsMergedResults
+		setCheck(s, "success")
+		first := m.read(1)
+		g.Expect(m.GetChecks(t.Context(), first)).To(Equal(forge.Checks{HasPassed: true}))
+
+		s.Commit("update", notes)
+		g.Expect(m.GetChecks(t.Context(), m.read(1))).To(Equal(forge.Checks{IsPending: true}), "the previous commit's pipeline")
+
+		setCheck(s, "success")
+		g.Expect(m.GetChecks(t.Context(), m.read(1))).To(Equal(forge.Checks{HasPassed: true}))
+		g.Expect(m.GetChecks(t.Context(), first)).To(Equal(forge.Checks{IsPending: true}), "the next commit's pipeline")
 	}
 }

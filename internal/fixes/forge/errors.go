@@ -88,8 +88,8 @@ func IsUnprocessable(err error) bool {
 
 // IsRefusal reports whether the server certainly did not carry out a request.
 func IsRefusal(err error) bool {
-	var response *Error
-	return errors.As(err, &response) && response.Status < http.StatusInternalServerError && response.Status != http.StatusRequestTimeout
+	e, isResponse := errors.AsType[*Error](err)
+	return isResponse && e.Status >= http.StatusBadRequest && e.Status < http.StatusInternalServerError && e.Status != http.StatusRequestTimeout
 }
 
 // IsTemporary reports whether a request has failed because of the network, a rate limit or a server that is down.

@@ -159,7 +159,7 @@ func (g *gitea) Merge(ctx context.Context, pull *PullRequest, state MergeState) 
 
 	// The branch has got a queue since GetMergeState. The queue would merge later, without Candor's conditions.
 	if err := g.send(ctx, http.MethodDelete, resource+"/merge-queue", nil, io.Discard); err != nil {
-		return fmt.Errorf("the server has queued the pull request, and Candor could not remove it from the queue: %v", err) //nolint:errorlint // no refusal of the merge
+		return notMerged(HoldRule, "the server has queued the pull request, and has not removed it from the queue: "+err.Error())
 	}
 	return notMerged(HoldQueue, "the base branch has a merge queue")
 }

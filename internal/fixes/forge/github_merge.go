@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -46,11 +45,8 @@ func (g *gitHub) GetMergeState(ctx context.Context, pull *PullRequest) (MergeSta
 	}
 
 	p := facts.PullRequest
-	switch {
-	case !pull.isSameAs(&PullRequest{State: stateOf(p.State != "OPEN", false), Commit: p.HeadRefOid, Base: p.BaseRefName}):
+	if !pull.isSameAs(&PullRequest{State: stateOf(p.State != "OPEN", false), Commit: p.HeadRefOid, Base: p.BaseRefName}) {
 		return MergeState{Hold: HoldPending}, nil
-	case p.IsMergeQueueEnabled:
-		return hold(HoldQueue, "Branch %s has a merge queue", pull.Base), nil
 	}
 
 	rules, err := g.listRules(ctx, pull.Base)
@@ -60,6 +56,8 @@ func (g *gitHub) GetMergeState(ctx context.Context, pull *PullRequest) (MergeSta
 
 	method, status := facts.selectMethod(rules), strings.ToLower(p.MergeStateStatus)
 	switch {
+	case p.IsMergeQueueEnabled, len(rules.MergeQueue) > 0:
+		return hold(HoldQueue, "Branch %s has a merge queue", pull.Base), nil
 	case method == "":
 		return noMethod, nil
 	case len(rules.Update) > 0:
@@ -96,11 +94,26 @@ func (g *gitHub) queryMergeFacts(ctx context.Context, number int64) (*gitHubMerg
 	}
 
 	if len(response.Errors) > 0 { // GraphQL reports errors with status 200
-		first := response.Errors[0]
-		return nil, &Error{Status: http.StatusOK, Message: fault.OneLine(first.Message, 300), IsRateLimit: strings.HasPrefix(first.Type, "RATE_LIMIT")}
+		return nil, g.convertQueryError(response.Errors[0].Type, response.Errors[0].Message)
 	}
 	_, err = required(response.Data.Repository.PullRequest.MergeStateStatus, nil)
 	return &response.Data.Repository, err
+}
+
+// convertQueryError returns the error that the REST API has for the same cause.
+func (g *gitHub) convertQueryError(kind, message string) error {
+	e := &Error{Status: http.StatusBadGateway, Message: fault.OneLine(message, 300)}
+	switch kind {
+	case "NOT_FOUND":
+		e.Status = http.StatusNotFound
+	case "FORBIDDEN", "INSUFFICIENT_SCOPES":
+		e.Status = http.StatusForbidden
+		e.Remedy = adviseOnGitHub(failure{Error: e, options: g.Options})
+	case "RATE_LIMIT", "RATE_LIMITED":
+		e.Status, e.IsRateLimit = http.StatusTooManyRequests, true
+		g.Pauses.begin(g.transport.account(), *e, g.Clock.Now())
+	}
+	return e
 }
 
 // listRules returns the rules of all rulesets for a branch. They omit classic rules.
@@ -177,19 +190,9 @@ func (g *gitHub) explainBlock(ctx context.Context, pull *PullRequest, rules *git
 
 // listRequiredChecks reads the branch, because that shows the checks of a classic rule without the permission Administration.
 func (g *gitHub) listRequiredChecks(ctx context.Context, base string, rules *github.BranchRules) ([]string, error) {
-	// The client's own method does not use the transport's errors.
-	request, err := g.client.NewRequest(ctx, http.MethodGet, fmt.Sprintf("repos/%s/%s/branches/%s", g.Owner, g.Name, url.PathEscape(base)), nil)
-	if err != nil {
-		return nil, err
-	}
-	var branch struct {
-		Protection struct {
-			Checks struct{ Contexts []string } `json:"required_status_checks"`
-		}
-	}
-	_, err = g.client.Do(request, &branch)
+	branch, _, err := g.client.Repositories.GetBranch(ctx, g.Owner, g.Name, base, 0)
 
-	names := branch.Protection.Checks.Contexts
+	names := branch.GetProtection().GetRequiredStatusChecks().GetContexts()
 	for _, rule := range rules.RequiredStatusChecks {
 		for _, check := range rule.Parameters.RequiredStatusChecks {
 			names = append(names, check.Context)
@@ -209,7 +212,7 @@ func (g *gitHub) Merge(ctx context.Context, pull *PullRequest, state MergeState)
 	options := &github.PullRequestOptions{SHA: pull.Commit, MergeMethod: state.method}
 	merge, _, err := g.client.PullRequests.Merge(ctx, g.Owner, g.Name, int(pull.Number), "", options)
 	if err == nil && !merge.GetMerged() {
-		return notMerged(HoldRule, "GitHub has not confirmed the merge")
+		return notMerged(HoldPending, "GitHub has not confirmed the merge")
 	}
 	return explainRefusal(err)
 }

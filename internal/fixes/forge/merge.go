@@ -4,10 +4,10 @@
 package forge
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 )
 
@@ -96,11 +96,12 @@ var refusals = []struct {
 }{
 	{HoldQueue, []string{"merge queue", "merge train"}},
 	{HoldPermission, []string{"not allowed to merge", "not authorized to push", "merges are not allowed", "commits are not allowed", "merge style"}},
-	{HoldApproval, []string{"approving review", "enough approvals", "code owner review", "official review requests"}},
+	{HoldApproval, []string{"approving review", "enough approvals", "code owner review", "official review requests", "requested changes"}},
 	{HoldBehind, []string{"behind the base branch"}},
 	// GitHub and GitLab give no reason if they compare the branches again. The next GetMergeState shows a lasting one.
 	{HoldPending, []string{"is not mergeable", "405 method not allowed", "branch cannot be merged"}},
-	{HoldPending, []string{"branch was modified", "out of date", "sha does not match", "try again later", "in progress.", "required status check"}},
+	{HoldPending, []string{"branch was modified", "out of date", "sha does not match", "try again later", "required status check"}},
+	{HoldPending, []string{"already in progress", "already merged"}},
 }
 
 func classifyRefusal(f failure) Hold {
@@ -112,7 +113,9 @@ func classifyRefusal(f failure) Hold {
 			return refusal.hold
 		}
 	}
-	if slices.Contains([]int{http.StatusUnauthorized, http.StatusForbidden}, f.Status) {
+
+	hidesDenial := f.Status == http.StatusNotFound && f.Remedy != "" // GitHub's response to a user who can only read
+	if f.Status == http.StatusUnauthorized || f.Status == http.StatusForbidden || hidesDenial {
 		return HoldPermission
 	}
 	return HoldRule
@@ -122,14 +125,13 @@ func classifyRefusal(f failure) Hold {
 func explainRefusal(err error) error {
 	if e, isResponse := errors.AsType[*Error](err); isResponse {
 		e.hold = classifyRefusal(failure{Error: e})
-		if e.Remedy == "" {
-			e.Remedy = remedies[e.hold]
-		}
+		e.Remedy = cmp.Or(e.Remedy, remedies[e.hold])
 	}
 	return err
 }
 
-// notMerged is the error for a successful response after which the pull request is not merged.
+// notMerged is the error for a successful response that does not confirm the merge. It is no refusal, because the merge can
+// still happen.
 func notMerged(h Hold, message string) error {
 	return &Error{Status: http.StatusAccepted, Message: message, Remedy: remedies[h], IsWrite: true, hold: h}
 }
