@@ -152,6 +152,7 @@ func (c *Check) addUnreadableChecks(updates []*candorv1alpha1.ImageUpdate) {
 
 func checkGit(c *Cluster, check *Check) {
 	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
+	checkMerging(c, check)
 	policies := c.listPoliciesInMode(candorv1alpha1.FixModePullRequest)
 	if len(policies) == 0 {
 		check.otherwise(Unused, "No policy opens pull requests.")

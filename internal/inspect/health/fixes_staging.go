@@ -15,36 +15,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/staging"
 )
 
-// follower is an enabled policy with fixes.after.
-type follower struct {
-	*imageupdate.Settings
-	name string
-	// cluster is nil for a SignalPolicy.
-	cluster *candorv1alpha1.ClusterSignalPolicy
-}
-
-func (c *Cluster) listFollowers() []follower {
-	var all []follower
-	for _, p := range c.ClusterPolicies.Items {
-		all = append(all, follower{imageupdate.ClusterSettingsOf(&p, ""), policy.Describe(new(policy.FromCluster(&p))), &p})
-	}
-	for _, p := range c.Policies.Items {
-		all = append(all, follower{imageupdate.SettingsOf(&p), policy.Describe(&p), nil})
-	}
-
-	return slices.DeleteFunc(all, func(f follower) bool {
+// listFollowers returns the enabled policies with fixes.after.
+func (c *Cluster) listFollowers() []fixPolicy {
+	return slices.DeleteFunc(c.listFixPolicies(), func(f fixPolicy) bool {
 		isEnabled := f.Provider != "" && (f.Mode == candorv1alpha1.FixModeSuggest || f.Mode == candorv1alpha1.FixModePullRequest)
 		return !isEnabled || f.After == nil
 	})
-}
-
-// NeedsNamespaces reports whether a policy selects its staging namespaces by their labels.
-func (c *Cluster) NeedsNamespaces() bool {
-	return slices.ContainsFunc(c.listFollowers(), func(f follower) bool { return f.After.NamespaceSelector != nil })
 }
 
 // checkStaging reports the values of fixes.after with which updates wait in vain, or do not wait at all.
@@ -86,7 +65,7 @@ func (c *Cluster) listClusterNames() (heard sets.Set[string], own []string) {
 	return heard, sets.List(ownNames)
 }
 
-func checkStagingSelector(c *Cluster, check *Check, f follower) {
+func checkStagingSelector(c *Cluster, check *Check, f fixPolicy) {
 	const field = "spec.fixes.after.namespaceSelector"
 	selector, err := metav1.LabelSelectorAsSelector(f.After.NamespaceSelector)
 	switch {
@@ -101,10 +80,9 @@ func checkStagingSelector(c *Cluster, check *Check, f follower) {
 		return
 	}
 
-	policies := policy.Set{Cluster: c.ClusterPolicies.Items, Labels: map[string]labels.Set{}}
+	policies := c.policySet()
 	var selected []string
 	for _, namespace := range c.Namespaces.Items {
-		policies.Labels[namespace.Name] = namespace.Labels
 		if selector.Matches(labels.Set(namespace.Labels)) {
 			selected = append(selected, namespace.Name)
 		}
@@ -119,12 +97,8 @@ func checkStagingSelector(c *Cluster, check *Check, f follower) {
 }
 
 // findUnjoined returns the first of f's namespaces that can learn from none of the staging namespaces, or an empty string.
-func (f follower) findUnjoined(policies policy.Set, stagingNamespaces []string) string {
-	governs := func(namespace string) bool { return namespace == f.Namespace }
-	if f.cluster != nil {
-		governs = policies.NamespaceFilter(f.cluster)
-	}
-
+func (f fixPolicy) findUnjoined(policies policy.Set, stagingNamespaces []string) string {
+	governs := f.namespaceFilter(policies)
 	for _, namespace := range slices.Sorted(maps.Keys(policies.Labels)) {
 		learnsFrom := func(other string) bool { return other == namespace || policies.Joins(namespace, other) }
 		if governs(namespace) && !slices.ContainsFunc(stagingNamespaces, learnsFrom) {
@@ -135,7 +109,7 @@ func (f follower) findUnjoined(policies policy.Set, stagingNamespaces []string) 
 }
 
 // checkStagingClusters warns only while an update waits, because outcomes are deleted with their ImageUpdates.
-func checkStagingClusters(c *Cluster, check *Check, f follower, heard sets.Set[string]) {
+func checkStagingClusters(c *Cluster, check *Check, f fixPolicy, heard sets.Set[string]) {
 	silent := slices.DeleteFunc(slices.Clone(f.After.Clusters), func(name string) bool { return heard.Has(staging.NameOf(name)) })
 	if len(silent) == 0 {
 		return
@@ -151,7 +125,7 @@ func checkStagingClusters(c *Cluster, check *Check, f follower, heard sets.Set[s
 }
 
 // holdsBack reports whether u waits for f's staging.
-func (f follower) holdsBack(u *candorv1alpha1.ImageUpdate) bool {
+func (f fixPolicy) holdsBack(u *candorv1alpha1.ImageUpdate) bool {
 	isGoverned := u.Spec.ClusterPolicy == f.ClusterPolicy && (f.cluster != nil || u.Namespace == f.Namespace)
 	return isGoverned && u.Status.State == candorv1alpha1.UpdateStagingFirst
 }
