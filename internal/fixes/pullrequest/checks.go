@@ -40,17 +40,19 @@ func isAboutChecks(caveat candorv1alpha1.Caveat) bool {
 
 func (f Facts) mustReadChecks() bool {
 	isKnown := IsSettled(f.Record) && f.Record.Checks.Commit == f.Pull.Commit && isAboutChecks(f.Record.Caveat)
-	isIdle := f.Base.IsIdle && isKnown && !f.IsWoken && !f.HasPassedSearchTime() // a check can run again for the same commit
-	return !f.HasReadChecks && (!isIdle || MustReadReviews(f)) && f.Pull.Commit != ""
+	isIdle := f.Base.IsIdle && isKnown && !f.mayHaveNewReview() && !f.IsWoken && !f.HasPassedSearchTime() // a check can run again for the same commit
+	return !f.HasReadChecks && !isIdle && f.Pull.Commit != ""
 }
 
-// MustReadReviews reports whether the pull request's reviews can have changed. Each review renews the time of its latest change.
+// mayHaveNewReview relies on the time of the pull request's latest change, which each review renews.
+func (f Facts) mayHaveNewReview() bool {
+	return f.Record.Checks == nil || f.Pull.UpdateTime.Truncate(time.Second).After(f.Record.Checks.UpdateTime.Time)
+}
+
+// MustReadReviews reports whether a reading of the checks must include the reviews.
 func MustReadReviews(f Facts) bool {
-	last := f.Record.Checks
-	if last == nil || last.StartTime.IsZero() || f.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable {
-		return true
-	}
-	return f.Pull.UpdateTime.Truncate(time.Second).After(last.UpdateTime.Time) || f.IsFresh || f.IsRetry || f.HasPassedSearchTime()
+	wasUnreadable := f.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable
+	return f.mayHaveNewReview() || wasUnreadable || f.IsFresh || f.IsRetry || f.HasPassedSearchTime()
 }
 
 // ObserveReviews records whether a reviewer has requested changes. It must follow ObserveChecks.

@@ -44,7 +44,7 @@ func dueAfter(d time.Duration) change {
 func TestPassedChecksAreReadAgainEverySixHours(t *testing.T) {
 	for hour, want := range []Action{ReadChecks, Keep, Keep, Keep, Keep, Keep, ReadChecks} {
 		g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
-		f.Record.Checks = &candorv1alpha1.PullRequestChecks{Commit: "a"}
+		f.Record.Checks = &candorv1alpha1.PullRequestChecks{Commit: "a", StartTime: metav1.NewTime(f.Now)}
 		f.Pull = &forge.PullRequest{State: forge.Open, Commit: "a"}
 		dueAfter(time.Duration(hour) * time.Hour)(&f)
 

@@ -29,6 +29,20 @@ func (t *store) runInRelease(ctx context.Context, release string, image candorv1
 	t.runPod(ctx, 0, image, state)
 }
 
+// deployRelease lets Flux deploy version 1.0.0 of the chart from the namespace's directory.
+func (t *store) deployRelease(ctx context.Context) {
+	t.commit(map[string]string{
+		t.name + "/source.yaml":  manifest("source.toolkit.fluxcd.io/v1", "HelmRepository", "charts", helmRepository),
+		t.name + "/release.yaml": manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "store", helmRelease),
+	})
+	t.create(ctx, "GitRepository", "deploy", `spec: {url: "$GIT", ref: {branch: main}}`)
+	t.create(ctx, "Kustomization", "apps", `{spec: {path: ./$NAMESPACE, sourceRef: {kind: GitRepository, name: deploy}},
+status: {inventory: {entries: [{id: $NAMESPACE_store_helm.toolkit.fluxcd.io_HelmRelease}]}}}`)
+	t.create(ctx, "HelmRepository", "charts", helmRepository)
+	t.create(ctx, "HelmRelease", "store", helmRelease+"status: {history: [{chartVersion: 1.0.0}]}\n"+
+		"metadata: {labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: $NAMESPACE}}")
+}
+
 var _ = It("holds production back while any workload of a chart's release crashes in staging, but not for another release", Label("scenario"), func(ctx SpecContext) {
 	const hours = 2
 	git, charts := gitserver.StartGitHub(GinkgoTB(), map[string]string{"README.md": "Manifests\n"}), chartserver.Start()
@@ -50,16 +64,7 @@ var _ = It("holds production back while any workload of a chart's release crashe
 
 	By("running the chart in both environments, with a Finding only for its front")
 	for _, t := range []*store{staging, production} {
-		t.commit(map[string]string{
-			t.name + "/source.yaml":  manifest("source.toolkit.fluxcd.io/v1", "HelmRepository", "charts", helmRepository),
-			t.name + "/release.yaml": manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "store", helmRelease),
-		})
-		t.create(ctx, "GitRepository", "deploy", `spec: {url: "$GIT", ref: {branch: main}}`)
-		t.create(ctx, "Kustomization", "apps", `{spec: {path: ./$NAMESPACE, sourceRef: {kind: GitRepository, name: deploy}},
-status: {inventory: {entries: [{id: $NAMESPACE_store_helm.toolkit.fluxcd.io_HelmRelease}]}}}`)
-		t.create(ctx, "HelmRepository", "charts", helmRepository)
-		t.create(ctx, "HelmRelease", "store", helmRelease+"status: {history: [{chartVersion: 1.0.0}]}\n"+
-			"metadata: {labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: $NAMESPACE}}")
+		t.deployRelease(ctx)
 		t.runInRelease(ctx, "store", front, podReady)
 		t.runInRelease(ctx, "store", worker, podReady)
 	}

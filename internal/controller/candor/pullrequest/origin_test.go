@@ -364,8 +364,8 @@ func TestAnApplicationGetsItsValuesFileChanged(t *testing.T) {
 	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("Origin: Argo CD Application `argocd/east`"))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(costOfOpen), "the default branch is recorded")
 	f.clock.Step(day)
-	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: costOfOpen.requests + 4}),
-		"and is looked up again the next day, like the visibility and both kinds of checks")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: costOfOpen.requests + 5}),
+		"and is looked up again the next day, like the visibility, the reviews and both kinds of checks")
 }
 
 func TestOnePullRequestChangesSeveralFiles(t *testing.T) {
