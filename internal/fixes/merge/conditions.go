@@ -248,7 +248,8 @@ func (s *subject) isReady() bool {
 
 func (s *subject) hasUnknownChecks() bool {
 	isStuck := s.checks.Pending && s.Now.Sub(s.checks.StartTime.Time) >= patience
-	return isStuck || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
+	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && !s.checks.HoldTime.IsZero() && s.Now.Sub(s.checks.HoldTime.Time) >= patience
+	return isStuck || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
 }
 
 // checksTime returns the time by which all checks of the commit have appeared.

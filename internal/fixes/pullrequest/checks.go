@@ -75,7 +75,7 @@ func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
 	}
 	if last != nil && last.Commit == r.Checks.Commit {
 		r.Checks.StartTime = cmp.Or(last.StartTime, r.Checks.StartTime)
-		r.Checks.Hold, r.Checks.HoldMessage = last.Hold, last.HoldMessage
+		r.Checks.Hold, r.Checks.HoldTime, r.Checks.HoldMessage = last.Hold, last.HoldTime, last.HoldMessage
 	}
 
 	if last != nil && last.Commit == r.Checks.Commit && checks.IsPending { // a new run hides the failure before it has a result

@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"slices"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -27,6 +28,8 @@ import (
 const (
 	// maxHoldMessage is the limit of status.pullRequest.checks.holdMessage, and maxDigests that of automaticMerge.digests.
 	maxHoldMessage, maxDigests = 1024, 32
+	// minHoldRecheck is how long a server usually takes to compare a pull request with a new commit of its base branch.
+	minHoldRecheck = 5 * time.Second
 )
 
 func (f Facts) mergeFacts() merge.Facts {
@@ -149,8 +152,8 @@ func MergeRecheck(r Record, now time.Time) time.Duration {
 		return 0
 	case plan.Reason == candorv1alpha1.MergeRequested:
 		return MergeDelay
-	case plan.Reason == candorv1alpha1.MergeServer && now.Sub(r.Checks.StartTime.Time) < watchTime:
-		return MergeDelay
+	case plan.Reason == candorv1alpha1.MergeServer && r.Checks != nil: // after a poll interval, the next commit would cause the same hold
+		return max(now.Sub(r.Checks.HoldTime.Time), minHoldRecheck)
 	default:
 		return max(plan.EarliestTime.Sub(now), 0)
 	}
@@ -167,23 +170,31 @@ func RequestMerge(f Facts, head string) Record {
 }
 
 // ObserveRefusal records that the server has certainly not merged the pull request.
-func ObserveRefusal(r Record, err error) Record {
-	hold, message := candorv1alpha1.HoldPending, "The server has refused the merge for now: "+err.Error()+"."
-	if !forge.MayPassLater(err) {
-		hold = candorv1alpha1.HoldRefused
-		message = "The server has refused the merge: " + fault.OneLine(err.Error(), 400) + ". " + forge.RemedyOf(err) +
-			" To let Candor try again, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
-	}
+func ObserveRefusal(f Facts, err error) Record {
+	f.Record.AutomaticMerge = nil
+	message := strings.TrimSpace("The server has refused the merge: " + fault.OneLine(err.Error(), 400) + ". " + forge.RemedyOf(err))
 
-	r.AutomaticMerge = nil
-	return ObserveHold(r, hold, message)
+	switch hold := forge.HoldOf(err); {
+	case forge.MayPassLater(err):
+		return ObserveHold(f, candorv1alpha1.HoldPending, message)
+	case hold == forge.HoldApproval, hold == forge.HoldBehind: // the review or the commit causes another attempt
+		return ObserveHold(f, candorv1alpha1.MergeHold(hold), message)
+	default:
+		return ObserveHold(f, candorv1alpha1.HoldRefused, message+" To let Candor try again, set the "+candorv1alpha1.AnnotationRetry+" annotation to a new value.")
+	}
 }
 
-// ObserveHold records what the server's rules mean for the commit whose checks the record has.
-func ObserveHold(r Record, hold candorv1alpha1.MergeHold, message string) Record {
-	r.Checks = r.Checks.DeepCopy()
-	r.Checks.Hold, r.Checks.HoldMessage = hold, fault.OneLine(message, maxHoldMessage)
-	return r
+// ObserveHold records what the server's rules mean for the commit whose checks the record has. The time follows the stored hold, because
+// one check can find none, and then get the same refusal again.
+func ObserveHold(f Facts, hold candorv1alpha1.MergeHold, message string) Record {
+	checks := f.Record.Checks.DeepCopy()
+	checks.Hold, checks.HoldTime, checks.HoldMessage = hold, metav1.NewTime(f.Now).Rfc3339Copy(), fault.OneLine(message, maxHoldMessage)
+	if stored := recordOf(f.Update).Checks; stored != nil && stored.Commit == checks.Commit && stored.Hold == hold {
+		checks.HoldTime = stored.HoldTime
+	}
+
+	f.Record.Checks = checks
+	return f.Record
 }
 
 // MustReadHold reports whether the server's rules can have another result. last has the checks before this reading, and can be nil.

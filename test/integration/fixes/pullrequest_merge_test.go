@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -71,6 +72,7 @@ var _ = It("merges a fix into staging and into one production, and keeps it from
 	for _, t := range []team{staging, east, west} {
 		git.Commit("main", map[string]string{t.name + "/mail.yaml": original})
 		t.deployPathWithArgo(ctx, git, image, t.name)
+		mergePatch(ctx, gitopscrds.New("Application", t.name, "mail", "spec: {}"), `{"spec": {"syncPolicy": {"automated": {}}}}`)
 		t.runPod(ctx, 0, image, podReady)
 	}
 	hasFix := func(t team) bool { return strings.Contains(git.File("main", t.name+"/mail.yaml"), fix.Tag) }

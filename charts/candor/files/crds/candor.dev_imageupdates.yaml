@@ -2888,6 +2888,12 @@ spec:
                           hold, and gives the remedy.
                         maxLength: 1024
                         type: string
+                      holdTime:
+                        description: holdTime is the time since which the hold has
+                          lasted.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       passed:
                         description: passed is true if at least one check has succeeded.
                         type: boolean

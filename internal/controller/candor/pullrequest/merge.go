@@ -74,7 +74,7 @@ func (c *check) readHold(ctx context.Context) error {
 	}
 
 	c.mergeState = state
-	c.record = pullrequest.ObserveHold(c.record, cmp.Or(candorv1alpha1.MergeHold(state.Hold), candorv1alpha1.HoldNone), state.Detail)
+	c.record = pullrequest.ObserveHold(c.facts(), cmp.Or(candorv1alpha1.MergeHold(state.Hold), candorv1alpha1.HoldNone), state.Detail)
 	return nil
 }
 
@@ -97,7 +97,7 @@ func (c *check) merge(ctx context.Context) error {
 	err := c.git.Repository.Merge(ctx, c.Pull, c.mergeState)
 	if forge.IsRefusal(err) {
 		c.Metrics.countMerge(mergeRefused)
-		c.record = pullrequest.ObserveRefusal(c.record, err)
+		c.record = pullrequest.ObserveRefusal(c.facts(), err)
 		return nil
 	}
 	if err != nil {

@@ -185,6 +185,18 @@ func TestCandorAwaitsARequiredReviewWithoutExtraRequests(t *testing.T) {
 	})
 }
 
+func TestAServerThatStaysUndecidedLeavesTheMergeToAPerson(t *testing.T) {
+	forEachFake(t, func(f *fixture) {
+		f.git.SetRules(gitserver.Rules{IsComputing: true})
+		u := f.openToMerge("web")
+		f.expectPlan(u, time.Hour, "Candor", "Server")
+		f.expectPlan(u, 24*time.Hour, "Person", "ChecksUnknown")
+
+		f.git.SetRules(gitserver.Rules{})
+		f.expectMerged(u, poll)
+	})
+}
+
 func TestARefusalIsRepeatedOnlyIfItCanPass(t *testing.T) {
 	f := newFixture(t)
 	f.enableMerges()
@@ -202,10 +214,15 @@ func TestARefusalIsRepeatedOnlyIfItCanPass(t *testing.T) {
 	})
 	f.expectPlan(u, time.Hour, "Candor", "Server")
 
+	for range 60 {
+		f.expectPlan(u, time.Second, "Candor", "Server")
+	}
+	f.Expect(attempts).To(Equal(5), "each delay doubles")
+
 	refusal = "Commits must have verified signatures."
 	f.expectPlan(u, poll, "Person", "Refused")
 	f.expectPlan(u, 7*time.Hour, "Person", "Refused")
-	f.Expect(attempts).To(Equal(2))
+	f.Expect(attempts).To(Equal(6))
 	f.Expect([]string{nextstep.Of(u).Message, f.git.PullRequests()[0].Body}).To(HaveEach(ContainSubstring("verified signatures")))
 
 	refusal = ""
