@@ -40,7 +40,7 @@ func (d *demo) publishServices() error {
 // proposeUpdates enables pull requests for the services, and waits until they are open.
 func (d *demo) proposeUpdates(ctx context.Context, namespaces []string) error {
 	for _, namespace := range namespaces {
-		if err := d.enablePullRequests(ctx, namespace, nil); err != nil {
+		if err := d.enablePullRequests(ctx, namespace, candorv1alpha1.Fixes{}); err != nil {
 			return err
 		}
 	}

@@ -42,8 +42,10 @@ const (
 	skipPerPoll = 2 * time.Second
 	// quietPolls is the number of polls without a write after which the manager counts as idle. Their skips exceed the notification window.
 	quietPolls = 20
-	// firstScanAge, newCVEAge and mergeAge are the times from these events to production's pull request, which is in the present.
-	firstScanAge, newCVEAge, mergeAge = 5 * day, 4 * time.Hour, stagingHours * time.Hour
+	// ciTime is the time from a pull request to its merge. It exceeds the interval in which the manager polls the Git server.
+	ciTime = 20 * time.Minute
+	// firstScanAge, newCVEAge and mergeAge are the times from these events to the merge into production, which is in the present.
+	firstScanAge, newCVEAge, mergeAge = 5 * day, 4 * time.Hour, stagingHours*time.Hour + ciTime + 5*time.Minute
 )
 
 // demo runs the manager in this process, with the permissions of the manager's ServiceAccount.

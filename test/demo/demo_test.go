@@ -71,6 +71,7 @@ func expectStory(g *WithT, output string) {
 	g.Expect(steps[3]).To(haveCost(0, 0, 0), "the rescan")
 	g.Expect(steps[4]).To(And(MatchRegexp(`TradeOff: 1\.27\.6 .*CVE-2026-90002`), MatchRegexp(`Better: .*1\.27\.5`)))
 	g.Expect(steps[5]).To(And(MatchRegexp(`#1 .*nginx.* 1\.27\.5`), ContainSubstring("Candor rendered"), ContainSubstring(newCVE)))
+	g.Expect(steps[5]).To(ContainSubstring("Candor merges this pull request itself"))
 	for _, w := range workloads {
 		g.Expect(steps[5]).To(MatchRegexp(`apps/%s.yaml\n  - +image: \S+/nginx:1\.27\.1\n  \+ +image: \S+/nginx:1\.27\.5\n`, w.name))
 	}
@@ -78,7 +79,7 @@ func expectStory(g *WithT, output string) {
 	g.Expect(steps[6]).To(MatchRegexp(`(?s)StagingFirst: .*has run in staging.*/pull/1\b`), "production's wait")
 	g.Expect(steps[7]).To(And(MatchRegexp(`(?m)^Resolved: Fixed at .* by \S+:\S+\.$`), MatchRegexp(`Fixed +13 +`+newCVE)))
 	g.Expect(steps[8]).To(And(MatchRegexp(`#2 .*nginx.* 1\.27\.5`), MatchRegexp(`In\s+staging,\s+all\s+Pods\s+were\s+ready`),
-		MatchRegexp(`production/web.yaml\n  - .*:1\.27\.1\n  \+ .*:1\.27\.5\n`)), "production's pull request")
+		MatchRegexp(`production/web.yaml\n  - .*:1\.27\.1\n  \+ .*:1\.27\.5\n`), ContainSubstring("Candor merged #2")), "production's pull request")
 	g.Expect(steps[9]).To(haveCost(1, 2, 0), "the exhausted budget")
 }
 

@@ -35,6 +35,7 @@ spec:
       containers:
       - name: %[3]s
         image: %[4]s
+        readinessProbe: {httpGet: {port: 80}}
 `
 
 // directories maps a namespace to its directory in Git, which is also the name of its Kustomization.

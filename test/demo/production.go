@@ -28,6 +28,13 @@ var (
 	productionWeb = workload{production, "web"}
 	// stagingLine matches the line of a pull request's description that reports the result in staging.
 	stagingLine = regexp.MustCompile(`In staging`)
+	// mergingFixes is for both environments. Its schedule is always open, so that the demo works at night and on weekends.
+	mergingFixes = candorv1alpha1.Fixes{
+		After: &candorv1alpha1.Staging{
+			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{environmentLabel: "staging"}}, Hours: new(int32(stagingHours)),
+		},
+		Merge: &candorv1alpha1.MergePolicy{Schedule: "* * * * *"},
+	}
 )
 
 func newEnvironment(namespace, environment string) *corev1.Namespace {
@@ -43,15 +50,12 @@ func (d *demo) addProduction(ctx context.Context) error {
 	}
 	policy := builder.Policy(production, "default", []string{"trivy"})
 	policy.Spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeDisabled}
-	after := &candorv1alpha1.Staging{
-		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{environmentLabel: "staging"}}, Hours: new(int32(stagingHours)),
-	}
 
 	d.commit(productionWeb, d.revisions[web].image)
 	c := d.cluster.Client
 	return errors.Join(
 		c.Create(ctx, newEnvironment(production, "production")), c.Create(ctx, environments), c.Create(ctx, policy),
-		d.addKustomization(ctx, productionWeb), d.deploy(ctx, productionWeb), d.enablePullRequests(ctx, production, after),
+		d.addKustomization(ctx, productionWeb), d.deploy(ctx, productionWeb), d.enablePullRequests(ctx, production, mergingFixes),
 	)
 }
 
@@ -73,9 +77,20 @@ func (d *demo) showWait(ctx context.Context) error {
 	})
 }
 
-// showProduction shows the pull request that production gets once staging has run the version.
+// showProduction shows the pull request that production gets once staging has run the version, and its merge.
 func (d *demo) showProduction(ctx context.Context) error {
-	d.printStep("The new version has run in staging for an hour, as that policy requires. Now production gets its pull request:")
-	d.clock.setLag(0)
-	return d.printPullRequest(ctx, stagingLine, productionWeb)
+	d.printStep("The new version has run in staging for an hour, as that policy requires. Now Candor updates production:")
+	d.clock.setLag(ciTime)
+	if err := d.printPullRequest(ctx, stagingLine, productionWeb); err != nil {
+		return err
+	}
+
+	d.passChecks()
+	d.clock.skip(ciTime)
+	if err := d.deployMerge(ctx, productionWeb); err != nil {
+		return err
+	}
+
+	d.print("%s", d.style("1", "→ CI passed, and Candor merged #2. The fix has reached production without a person."))
+	return nil
 }

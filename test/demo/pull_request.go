@@ -26,7 +26,7 @@ import (
 )
 
 // essentialLine matches the lines of a pull request's description that the demo shows.
-var essentialLine = regexp.MustCompile(`Candor rendered|the scan no longer finds|### Removed|` + newCVE)
+var essentialLine = regexp.MustCompile(`Candor merges|Candor rendered|the scan no longer finds|### Removed|` + newCVE)
 
 // markup matches the parts of those lines that the Git server renders.
 var markup = regexp.MustCompile("### |[*`[]|]\\(.*?\\)")
@@ -36,10 +36,10 @@ func (d *demo) showCandidates(ctx context.Context) error {
 	if err := d.waitForRenderer(); err != nil {
 		return err
 	}
-	d.printStep("You enable pull requests. Candor finds newer tags in the registry, and has Trivy Operator scan them:")
+	d.printStep("You enable pull requests and merges. Candor finds newer tags in the registry, and has Trivy Operator scan them:")
 	_, betterErr := d.push("nginx", "1.27.5", betterScan)
 	_, worseErr := d.push("nginx", "1.27.6", worseScan)
-	if err := errors.Join(betterErr, worseErr, d.addKustomization(ctx, workloads...), d.enablePullRequests(ctx, team, nil), d.addProduction(ctx)); err != nil {
+	if err := errors.Join(betterErr, worseErr, d.addKustomization(ctx, workloads...), d.enablePullRequests(ctx, team, mergingFixes), d.addProduction(ctx)); err != nil {
 		return err
 	}
 	var u *candorv1alpha1.ImageUpdate
@@ -72,8 +72,8 @@ func (d *demo) getUpdate(ctx context.Context, w workload) (*candorv1alpha1.Image
 	return u, client.IgnoreNotFound(d.cluster.Client.Get(ctx, key, u))
 }
 
-// enablePullRequests gives the manager a token and its permissions, allows the Git server, and changes the SignalPolicy. after can be nil.
-func (d *demo) enablePullRequests(ctx context.Context, namespace string, after *candorv1alpha1.Staging) error {
+// enablePullRequests gives the manager a token and its permissions, allows the Git server, and changes the SignalPolicy.
+func (d *demo) enablePullRequests(ctx context.Context, namespace string, fixes candorv1alpha1.Fixes) error {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, StringData: map[string]string{"token": gitserver.Token}}
 	role, binding := builder.ScanRole(namespace)
 	role.Rules = append(role.Rules, rbacv1.PolicyRule{
@@ -83,7 +83,8 @@ func (d *demo) enablePullRequests(ctx context.Context, namespace string, after *
 	allowHost := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"allowedGitHosts":[%q]}}`, d.git.URL))
 	policy := builder.Policy(namespace, "default", nil)
 	enable := client.MergeFrom(policy.DeepCopy())
-	policy.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest, After: after}
+	fixes.Mode = candorv1alpha1.FixModePullRequest
+	policy.Spec.Fixes = &fixes
 	policy.Spec.GitOpsRepo = &candorv1alpha1.GitOpsRepo{
 		Provider: "github", Host: d.git.URL, Owner: gitserver.Owner, Repo: gitserver.Name, SecretRef: candorv1alpha1.SecretReference{Name: secret.Name},
 	}
@@ -121,19 +122,38 @@ func (d *demo) printPullRequest(ctx context.Context, excerpt *regexp.Regexp, dep
 	return nil
 }
 
-// showMerge shows that the scan of the merged image resolves the vulnerability.
-func (d *demo) showMerge(ctx context.Context) error {
-	d.clock.setLag(mergeAge)
-	d.git.Merge(d.git.PullRequests()[0].Number)
-	if err := d.deploy(ctx, workloads...); err != nil {
-		return err
-	}
-	d.printStep(fmt.Sprintf("You merge #1. Flux deploys %s, and Trivy Operator's scan proves the fix:", d.revisions[web].image))
-	err := d.waitForFindings(ctx, "the Findings to be resolved", len(workloads), func(f candorv1alpha1.Finding) bool {
-		return f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved && slices.ContainsFunc(history.ClosedEntries(f.Spec.History), isNewCVE)
+// passChecks plays the CI of the latest pull request.
+func (d *demo) passChecks() {
+	pulls := d.git.PullRequests()
+	d.git.Edit(pulls[len(pulls)-1].Number, func(p *gitserver.PullRequest) { p.Check = "success" })
+}
+
+// deployMerge waits for Candor's merge, and deploys it. It skips no time, because a reading of staging supports a merge for only two minutes.
+func (d *demo) deployMerge(ctx context.Context, deployments ...workload) error {
+	err := d.waitFor(ctx, "Candor to merge", func(ctx context.Context) (bool, error) {
+		u, err := d.getUpdate(ctx, deployments[0])
+		return u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestMerged, err
 	})
 	if err != nil {
 		return err
 	}
+	return d.deploy(ctx, deployments...)
+}
+
+// showMerge shows that the scan of the merged image resolves the vulnerability.
+func (d *demo) showMerge(ctx context.Context) error {
+	d.passChecks()
+	d.clock.setLag(mergeAge)
+	if err := d.deployMerge(ctx, workloads...); err != nil {
+		return err
+	}
+	d.printStep("CI passes, and Candor merges #1. Flux deploys the new image, and Trivy Operator's scan proves the fix:")
+	if err := d.waitForFindings(ctx, "the Findings to be resolved", len(workloads), isFixed); err != nil {
+		return err
+	}
 	return d.printPlugin(ctx, "^Resolved|WHEN|Detected|Fixed", "why", "deployment/web", "-n", team)
+}
+
+func isFixed(f candorv1alpha1.Finding) bool {
+	return f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved && slices.ContainsFunc(history.ClosedEntries(f.Spec.History), isNewCVE)
 }

@@ -99,6 +99,11 @@ func (s service) scan(daysAgo int) (tag string, entries []any) {
 
 // replayQuarter sets the manager's clock back, and lets the manager record three months of scans in other namespaces than the tour's.
 func (d *demo) replayQuarter(ctx context.Context) error {
+	// The clock is about to go back, and must not date production's fix.
+	if err := d.waitForFindings(ctx, "production's Finding to be resolved", len(workloads)+1, isFixed); err != nil {
+		return err
+	}
+
 	namespaces := sets.New[string]()
 	for _, s := range services {
 		namespaces.Insert(s.namespace)
