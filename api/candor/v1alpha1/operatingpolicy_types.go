@@ -79,7 +79,7 @@ const (
 // +kubebuilder:validation:XValidation:rule="!(has(self.budget) && has(self.budget.maxCostMicros) || has(self.defaultNamespaceBudget) && has(self.defaultNamespaceBudget.maxCostMicros) || has(self.namespaceBudget) && (has(self.namespaceBudget.maxCost) || has(self.namespaceBudget.maxCostMicros))) || has(self.model) && has(self.model.prices)",message="a cost limit requires prices: set spec.model.prices or remove the limit"
 type OperatingPolicySpec struct {
 	// mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
-	// It also changes no Git repository. Switching to Audit takes effect immediately. Defaults to Active.
+	// It also changes no Git repository, and merges nothing. Switching to Audit takes effect immediately. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit"}
 	// +optional
 	// +kubebuilder:default=Active
@@ -135,6 +135,7 @@ type OperatingPolicySpec struct {
 
 	// pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
 	// Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+	// The default limits skip the pull requests that Candor merges, and releases that staging has proven.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Pull request limit"
 	// +optional
 	PullRequestRateLimit *PullRequestBudget `json:"pullRequestRateLimit,omitempty"`

@@ -2028,8 +2028,8 @@ spec:
       version: v1alpha1
   description: |
     Candor is a Kubernetes operator that follows a new CVE from your scanner's report to its fix. It sends one message, and opens a
-    pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
-    records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
+    pull request for an image that a scan has shown to be better. It can merge routine fixes itself, into staging first. When the
+    next scan confirms the fix, Candor records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
 
     ## Features
 
@@ -2038,6 +2038,7 @@ spec:
     * **Messages for each vulnerability**, in Slack, Teams, email, Alertmanager or a webhook, routed to the owning team.
     * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. Trivy Operator or RHACS scans
       the fixes. RHACS support has not been tried with a real Central.
+    * **Optional automatic merges** of routine fixes, into staging and then, after a trial there, into production.
     * **Priorities and deadlines**, from severity, known exploits and EPSS scores.
     * **Suppressions and VEX** for the risks that you accept, each with a reason.
     * **A web page** that shows each user what Kubernetes RBAC allows, and reports for an audit.

@@ -14,8 +14,8 @@ spec:
   - {group: candor.dev, resource: signalpolicies, verb: create}
   introduction: >-
     Candor is a Kubernetes operator that follows a new CVE from your scanner's report to its fix. It sends one message, and opens a
-    pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
-    records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
+    pull request for an image that a scan has shown to be better. It can merge routine fixes itself, into staging first. When the
+    next scan confirms the fix, Candor records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
   tasks:
   - title: Create a SignalPolicy
     description: |-
