@@ -1203,7 +1203,8 @@ spec:
                           properties:
                             interrupted:
                               description: interrupted is true if repeated crashes,
-                                a failed run or an outage have ended an earlier trial.
+                                a failed run, a failed rollout or an outage have preceded
+                                the trial, or have ended it.
                               type: boolean
                             seenTime:
                               description: seenTime is a time at which Candor has
@@ -1252,7 +1253,8 @@ spec:
                           properties:
                             interrupted:
                               description: interrupted is true if repeated crashes,
-                                a failed run or an outage have ended an earlier trial.
+                                a failed run, a failed rollout or an outage have preceded
+                                the trial, or have ended it.
                               type: boolean
                             seenTime:
                               description: seenTime is a time at which Candor has
@@ -2525,7 +2527,8 @@ spec:
                         properties:
                           interrupted:
                             description: interrupted is true if repeated crashes,
-                              a failed run or an outage have ended an earlier trial.
+                              a failed run, a failed rollout or an outage have preceded
+                              the trial, or have ended it.
                             type: boolean
                           seenTime:
                             description: seenTime is a time at which Candor has seen
@@ -2574,7 +2577,8 @@ spec:
                         properties:
                           interrupted:
                             description: interrupted is true if repeated crashes,
-                              a failed run or an outage have ended an earlier trial.
+                              a failed run, a failed rollout or an outage have preceded
+                              the trial, or have ended it.
                             type: boolean
                           seenTime:
                             description: seenTime is a time at which Candor has seen
@@ -2774,6 +2778,62 @@ spec:
               pullRequest:
                 description: pullRequest is the state of the change in Git.
                 properties:
+                  automaticMerge:
+                    description: automaticMerge is the latest merge that Candor has
+                      requested. Candor records it before it sends the request.
+                    properties:
+                      baseCommit:
+                        description: baseCommit is the commit of the base branch before
+                          the merge.
+                        maxLength: 64
+                        type: string
+                      confirmed:
+                        description: confirmed is true once the Git server has shown
+                          that the pull request is merged.
+                        type: boolean
+                      diff:
+                        description: diff shows the lines that the merge changes in
+                          baseCommit.
+                        maxLength: 4096
+                        type: string
+                      digests:
+                        description: digests lists the images that the merge deploys.
+                        items:
+                          maxLength: 160
+                          type: string
+                        maxItems: 32
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      revertState:
+                        description: 'revertState is the state of that pull request:
+                          Open, Merged, Declined or Closed.'
+                        maxLength: 64
+                        type: string
+                      revertURL:
+                        description: revertURL is the address of the pull request
+                          that restores the previous version after a failure. Candor
+                          never merges it.
+                        maxLength: 2048
+                        type: string
+                      time:
+                        description: time is the time of the request.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      url:
+                        description: url is the address of the pull request.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
+                      version:
+                        description: version is the tag or the chart version that
+                          the pull request sets.
+                        maxLength: 128
+                        type: string
+                    required:
+                    - time
+                    - url
+                    type: object
                   baseBranch:
                     description: baseBranch is the target branch, if Candor took it
                       from the workload's origin.
@@ -2796,14 +2856,18 @@ spec:
                     type: boolean
                   caveat:
                     description: |-
-                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, Retargeted, Retitled, ChecksFailed or ChecksUnreadable. It is set
-                      if the open pull request should not be merged as it is, and Candor cannot close, correct or yet replace it.
+                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, Retargeted, Retitled, ChecksFailed, ChangesRequested or
+                      ChecksUnreadable. It is set if the open pull request should not be merged as it is, and Candor cannot close, correct or yet replace it.
                     maxLength: 64
                     type: string
                   checks:
                     description: checks is the result of the Git server's checks for
                       the open pull request.
                     properties:
+                      changesRequested:
+                        description: changesRequested is true if a reviewer has requested
+                          changes, and has not approved since.
+                        type: boolean
                       commit:
                         description: commit is the commit that the checks are for.
                         maxLength: 64
@@ -2813,6 +2877,41 @@ spec:
                         description: failed names the checks that have failed, separated
                           by commas.
                         maxLength: 256
+                        type: string
+                      hold:
+                        description: |-
+                          hold is Pending, Approval, Behind, Rule, Queue, Permission, Refused or None. Candor reads the server's rules only for a pull request
+                          that it may merge.
+                        maxLength: 64
+                        type: string
+                      holdMessage:
+                        description: holdMessage quotes the server's reason for the
+                          hold, and gives the remedy.
+                        maxLength: 1024
+                        type: string
+                      holdTime:
+                        description: holdTime is the time since which the hold has
+                          lasted.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      passed:
+                        description: passed is true if at least one check has succeeded.
+                        type: boolean
+                      pending:
+                        description: pending is true if a check has not ended.
+                        type: boolean
+                      startTime:
+                        description: startTime is the time when Candor first saw the
+                          commit.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      updateTime:
+                        description: updateTime is the server's time of the latest
+                          change to the pull request when Candor last read its reviews.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       watchEndTime:
                         description: watchEndTime is the time until which Candor reads
@@ -2975,7 +3074,7 @@ spec:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, Downgrade, OtherUpdate,
                             ScanPending, NeedsCRDs, TooNew, StagingFirst, RolledBack, Declined, RolloutFailed, TakenBack, Unproven, TradeOff, DataLoss,
-                            ImmutableField, UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts and failed checks are in status.pullRequest.caveat.
+                            ImmutableField, UnconfirmedRemovals, MajorUpdate, UnknownVersion or None. Conflicts, checks and reviews are in status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
@@ -3015,6 +3114,35 @@ spec:
                       leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
                       never closes such a pull request.
                     type: boolean
+                  mergePlan:
+                    description: mergePlan states who merges the pull request. It
+                      is set only if the policy has fixes.merge.
+                    properties:
+                      earliestTime:
+                        description: earliestTime is the time before which Candor
+                          does not merge. This field is unset if no time holds the
+                          merge back.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      merger:
+                        description: merger is Candor or Person.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      reason:
+                        description: |-
+                          reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
+                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Refused,
+                          ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server, Schedule, Previous,
+                          Canary, Confirming or Due.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                    required:
+                    - merger
+                    - reason
+                    type: object
                   needsComment:
                     description: needsComment is true until Candor has added the result
                       of the scan to an external pull request.
@@ -3107,7 +3235,8 @@ spec:
                           properties:
                             interrupted:
                               description: interrupted is true if repeated crashes,
-                                a failed run or an outage have ended an earlier trial.
+                                a failed run, a failed rollout or an outage have preceded
+                                the trial, or have ended it.
                               type: boolean
                             seenTime:
                               description: seenTime is a time at which Candor has
@@ -3286,7 +3415,8 @@ spec:
                           properties:
                             interrupted:
                               description: interrupted is true if repeated crashes,
-                                a failed run or an outage have ended an earlier trial.
+                                a failed run, a failed rollout or an outage have preceded
+                                the trial, or have ended it.
                               type: boolean
                             seenTime:
                               description: seenTime is a time at which Candor has
@@ -3366,6 +3496,12 @@ spec:
                       base branch. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  risk:
+                    description: risk is Unverified, OtherNamespaces, OtherClusters,
+                      VolumeClaim, NoProbe or None. It is set only if the policy has
+                      fixes.merge.
+                    maxLength: 64
+                    type: string
                   scanHash:
                     description: scanHash lets Candor detect that the description
                       no longer matches the scan. The format is internal to Candor.
@@ -3437,6 +3573,10 @@ spec:
                   description: PullRequestEvent records that a pull request has reached
                     a state.
                   properties:
+                    automatic:
+                      description: automatic is true if Candor itself has merged the
+                        pull request.
+                      type: boolean
                     state:
                       description: state is Open, Merged, Reverted, Declined or Closed.
                       maxLength: 64
@@ -3490,6 +3630,12 @@ spec:
                   message:
                     description: message is the cause if the latest check has failed.
                     maxLength: 1024
+                    type: string
+                  stagingCheckTime:
+                    description: stagingCheckTime is set if the check has also read
+                      staging's Pods, as it does just before an automatic merge.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                 required:
                 - checkTime
@@ -3752,7 +3898,8 @@ spec:
                       properties:
                         interrupted:
                           description: interrupted is true if repeated crashes, a
-                            failed run or an outage have ended an earlier trial.
+                            failed run, a failed rollout or an outage have preceded
+                            the trial, or have ended it.
                           type: boolean
                         seenTime:
                           description: seenTime is a time at which Candor has seen
@@ -4722,7 +4869,8 @@ spec:
                         properties:
                           interrupted:
                             description: interrupted is true if repeated crashes,
-                              a failed run or an outage have ended an earlier trial.
+                              a failed run, a failed rollout or an outage have preceded
+                              the trial, or have ended it.
                             type: boolean
                           seenTime:
                             description: seenTime is a time at which Candor has seen
@@ -4771,7 +4919,8 @@ spec:
                         properties:
                           interrupted:
                             description: interrupted is true if repeated crashes,
-                              a failed run or an outage have ended an earlier trial.
+                              a failed run, a failed rollout or an outage have preceded
+                              the trial, or have ended it.
                             type: boolean
                           seenTime:
                             description: seenTime is a time at which Candor has seen

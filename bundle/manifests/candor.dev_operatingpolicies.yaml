@@ -223,7 +223,7 @@ spec:
                 default: Active
                 description: |-
                   mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
-                  It also changes no Git repository. Switching to Audit takes effect immediately. Defaults to Active.
+                  It also changes no Git repository, and merges nothing. Switching to Audit takes effect immediately. Defaults to Active.
                 enum:
                 - Active
                 - Audit
@@ -410,6 +410,7 @@ spec:
                 description: |-
                   pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
                   Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+                  The default limits skip the pull requests that Candor merges, and releases that staging has proven.
                 properties:
                   maxPullRequests:
                     description: |-
@@ -656,6 +657,11 @@ spec:
                 items:
                   description: PullRequestAttempt is an attempt to open a pull request.
                   properties:
+                    exempt:
+                      description: |-
+                        exempt is true if the default daily limits do not count the attempt, because Candor merges the pull request, or because staging has
+                        proven its release.
+                      type: boolean
                     expiryTime:
                       description: expiryTime is the time when the attempt no longer
                         counts against any limit.

@@ -312,6 +312,77 @@ spec:
                     x-kubernetes-validations:
                     - message: set namespaceSelector, clusters or both
                       rule: has(self.namespaceSelector) || has(self.clusters)
+                  merge:
+                    description: merge lets Candor merge its own routine pull requests.
+                      It requires after. If this field is unset, Candor merges nothing.
+                    properties:
+                      namespaceSelector:
+                        description: |-
+                          namespaceSelector selects the namespaces whose pull requests Candor can merge. A ClusterSignalPolicy requires this field. In a
+                          SignalPolicy, it defaults to the policy's namespace.
+                        properties:
+                          matchExpressions:
+                            description: matchExpressions is a list of label selector
+                              requirements. The requirements are ANDed.
+                            items:
+                              description: |-
+                                A label selector requirement is a selector that contains values, a key, and an operator that
+                                relates the key and values.
+                              properties:
+                                key:
+                                  description: key is the label key that the selector
+                                    applies to.
+                                  type: string
+                                operator:
+                                  description: |-
+                                    operator represents a key's relationship to a set of values.
+                                    Valid operators are In, NotIn, Exists and DoesNotExist.
+                                  type: string
+                                values:
+                                  description: |-
+                                    values is an array of string values. If the operator is In or NotIn,
+                                    the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                    the values array must be empty. This array is replaced during a strategic
+                                    merge patch.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              required:
+                              - key
+                              - operator
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          matchLabels:
+                            additionalProperties:
+                              type: string
+                            description: |-
+                              matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                              map is equivalent to an element of matchExpressions, whose key field is "key", the
+                              operator is "In", and the values array contains only "value". The requirements are ANDed.
+                            type: object
+                        type: object
+                        x-kubernetes-map-type: atomic
+                      schedule:
+                        description: |-
+                          schedule is a cron expression that matches each minute in which Candor can merge. Defaults to "* 9-14 * * MON-THU", which is from
+                          09:00 to 14:59, Monday to Thursday.
+                        maxLength: 128
+                        type: string
+                      scope:
+                        description: scope is Patch or Minor, and is the largest update
+                          that Candor merges. Defaults to Patch.
+                        enum:
+                        - Patch
+                        - Minor
+                        type: string
+                      timeZone:
+                        description: timeZone is the time zone of the schedule, such
+                          as "Europe/Berlin". Defaults to UTC.
+                        maxLength: 64
+                        type: string
+                    type: object
                   mode:
                     description: |-
                       mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
@@ -414,6 +485,12 @@ spec:
                     - Minor
                     type: string
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .after
+                  message: name the staging namespaces or clusters, because merge
+                    depends on their proof
+                  reason: FieldValueRequired
+                  rule: '!has(self.merge) || has(self.after)'
               gitOpsRepo:
                 description: gitOpsRepo is the Git repository for pull requests. Candor
                   contacts it only if fixes.mode is PullRequest.
@@ -529,6 +606,7 @@ spec:
                 description: |-
                   pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
                   Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+                  The default limits skip the pull requests that Candor merges, and releases that staging has proven.
                 properties:
                   maxPullRequests:
                     description: |-

@@ -605,6 +605,7 @@ spec:
                 description: |-
                   pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
                   Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+                  The default limits skip the pull requests that Candor merges, and releases that staging has proven.
                 properties:
                   maxPullRequests:
                     description: |-

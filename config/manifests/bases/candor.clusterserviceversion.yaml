@@ -135,6 +135,33 @@ spec:
         path: fixes.after.namespaceSelector
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
+      - description: merge lets Candor merge its own routine pull requests. It requires
+          after. If this field is unset, Candor merges nothing.
+        displayName: Merge routine fixes
+        path: fixes.merge
+      - description: |-
+          namespaceSelector selects the namespaces whose pull requests Candor can merge. A ClusterSignalPolicy requires this field. In a
+          SignalPolicy, it defaults to the policy's namespace.
+        displayName: Namespaces to merge for
+        path: fixes.merge.namespaceSelector
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
+      - description: |-
+          schedule is a cron expression that matches each minute in which Candor can merge. Defaults to "* 9-14 * * MON-THU", which is from
+          09:00 to 14:59, Monday to Thursday.
+        displayName: Schedule for merges
+        path: fixes.merge.schedule
+      - description: scope is Patch or Minor, and is the largest update that Candor
+          merges. Defaults to Patch.
+        displayName: Largest update to merge
+        path: fixes.merge.scope
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:Patch
+        - urn:alm:descriptor:com.tectonic.ui:select:Minor
+      - description: timeZone is the time zone of the schedule, such as "Europe/Berlin".
+          Defaults to UTC.
+        displayName: Time zone of the schedule
+        path: fixes.merge.timeZone
       - description: |-
           mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
@@ -1188,7 +1215,7 @@ spec:
         path: exploitData.kev
       - description: |-
           mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
-          It also changes no Git repository. Switching to Audit takes effect immediately. Defaults to Active.
+          It also changes no Git repository, and merges nothing. Switching to Audit takes effect immediately. Defaults to Active.
         displayName: Mode
         path: mode
         x-descriptors:
@@ -1300,6 +1327,7 @@ spec:
       - description: |-
           pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
           Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+          The default limits skip the pull requests that Candor merges, and releases that staging has proven.
         displayName: Pull request limit
         path: pullRequestRateLimit
       - description: suppression configures how long Suppressions can remain in effect.
@@ -1674,6 +1702,33 @@ spec:
         path: fixes.after.namespaceSelector
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
+      - description: merge lets Candor merge its own routine pull requests. It requires
+          after. If this field is unset, Candor merges nothing.
+        displayName: Merge routine fixes
+        path: fixes.merge
+      - description: |-
+          namespaceSelector selects the namespaces whose pull requests Candor can merge. A ClusterSignalPolicy requires this field. In a
+          SignalPolicy, it defaults to the policy's namespace.
+        displayName: Namespaces to merge for
+        path: fixes.merge.namespaceSelector
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
+      - description: |-
+          schedule is a cron expression that matches each minute in which Candor can merge. Defaults to "* 9-14 * * MON-THU", which is from
+          09:00 to 14:59, Monday to Thursday.
+        displayName: Schedule for merges
+        path: fixes.merge.schedule
+      - description: scope is Patch or Minor, and is the largest update that Candor
+          merges. Defaults to Patch.
+        displayName: Largest update to merge
+        path: fixes.merge.scope
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:Patch
+        - urn:alm:descriptor:com.tectonic.ui:select:Minor
+      - description: timeZone is the time zone of the schedule, such as "Europe/Berlin".
+          Defaults to UTC.
+        displayName: Time zone of the schedule
+        path: fixes.merge.timeZone
       - description: |-
           mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
@@ -1725,6 +1780,7 @@ spec:
       - description: |-
           pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
           Without maxPullRequests, fixes for exploits have a limit of 2, and no limit in the week after the KEV catalog added them.
+          The default limits skip the pull requests that Candor merges, and releases that staging has proven.
         displayName: Pull request budget
         path: pullRequestBudget
       - description: sinks lists the destinations for notifications.

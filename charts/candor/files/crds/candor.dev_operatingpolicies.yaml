@@ -222,7 +222,7 @@ spec:
                 default: Active
                 description: |-
                   mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
-                  It also changes no Git repository. Switching to Audit takes effect immediately. Defaults to Active.
+                  It also changes no Git repository, and merges nothing. Switching to Audit takes effect immediately. Defaults to Active.
                 enum:
                 - Active
                 - Audit
@@ -409,6 +409,7 @@ spec:
                 description: |-
                   pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
                   Without maxPullRequests, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
+                  The default limits skip the pull requests that Candor merges, and releases that staging has proven.
                 properties:
                   maxPullRequests:
                     description: |-
