@@ -241,8 +241,10 @@ func (r *Row) isTooNew() bool {
 func ListReviews(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) []*Row {
 	var rows []*Row
 	for rank, rule := range rules {
-		row := rowOfCandidate(u, "", c, time.Time{})
-		if rule.Objection != "" && rule.Effect == Review && rule.applies(row) {
+		if rule.Objection == "" || rule.Effect != Review {
+			continue
+		}
+		if row := rowOfCandidate(u, "", c, time.Time{}); rule.applies(row) {
 			row.setRule(rank)
 			rows = append(rows, row)
 		}
