@@ -247,7 +247,8 @@ func (s *subject) isReady() bool {
 }
 
 func (s *subject) hasUnknownChecks() bool {
-	isStuck := s.checks.Pending && s.Now.Sub(s.checks.StartTime.Time) >= patience
+	// A failed check can run again days after the commit has appeared, and stays failed until that run ends.
+	isStuck := s.checks.Pending && s.checks.Failed == "" && s.Now.Sub(s.checks.StartTime.Time) >= patience
 	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && !s.checks.HoldTime.IsZero() && s.Now.Sub(s.checks.HoldTime.Time) >= patience
 	return isStuck || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
 }

@@ -148,6 +148,7 @@ var aboutServers = []situation{
 	{"a quick check has passed before the others appear", checksAre(time.Minute, checks{Passed: true}), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-05T10:01:00Z")},
 	{"the first check runs", checksAre(5*time.Minute, checks{Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"a check has waited for a runner for a day", checksAre(day, checks{Pending: true}), handsOver(candorv1alpha1.MergeChecksUnknown)},
+	{"a failed check runs again after the weekend", checksAre(4*day, checks{Failed: "test", Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"the checks passed before the weekend", checksAre(4*day, checks{Passed: true}), mergesNow},
 	{"the checks have not been read yet", func(f *fixture) { f.record().Checks = nil }, waitsFor(candorv1alpha1.MergeChecks)},
 	{"the token may not read the checks", caveat(candorv1alpha1.CaveatChecksUnreadable), handsOver(candorv1alpha1.MergeChecksUnknown)},
@@ -226,6 +227,10 @@ var aboutTheNamespace = []situation{
 	{"the previous merge has deleted its workload", neighbor(mergedByCandor(10*time.Minute), obsolete), mergesNow},
 	{"the previous merge is starting", neighbor(mergedByCandor(10*time.Minute), deployed(time.Minute)), waitsFor(candorv1alpha1.MergePrevious)},
 	{"the previous merge runs", neighbor(mergedByCandor(10*time.Minute), deployed(5*time.Minute, runs)), mergesNow},
+	{
+		"the previous merge has reached one of two workloads", neighbor(mergedByCandor(10*time.Minute), deployed(5*time.Minute, runs), hasSecondWorkload),
+		waitsFor(candorv1alpha1.MergePrevious),
+	},
 	{"the previous merge has run at once", neighbor(mergedByCandor(time.Minute), deployed(time.Minute, runs)), mergesNow},
 	{"a DaemonSet has been rolling for three hours", neighbor(mergedByCandor(3*time.Hour), deployed(3*time.Hour, starts)), waitsFor(candorv1alpha1.MergePrevious)},
 	{"the previous merge was for a monthly CronJob, or zero replicas", neighbor(mergedByCandor(2*time.Hour), deployed(2*time.Hour)), mergesNow},
@@ -318,6 +323,23 @@ func TestThePlanIsThatOfACarefulPerson(t *testing.T) {
 			g.Expect(*Decide(f.Facts)).To(Equal(s.want))
 			g.Expect(f.Update).To(Equal(before))
 		})
+	}
+}
+
+func TestStagingSkipsOnlyTheConditionsThatProtectProduction(t *testing.T) {
+	skipped := []candorv1alpha1.MergeReason{
+		candorv1alpha1.MergeUnproven, candorv1alpha1.MergeVolumeClaim, candorv1alpha1.MergeNoProbe, candorv1alpha1.MergeCanary, candorv1alpha1.MergeConfirming,
+	}
+
+	for _, s := range situations {
+		g, f := NewWithT(t), newFixture(s.change)
+		f.Settings.IsStaging = true
+
+		if plan := *Decide(f.Facts); slices.Contains(skipped, s.want.Reason) {
+			g.Expect(plan.Reason).NotTo(BeElementOf(skipped), s.name)
+		} else {
+			g.Expect(plan).To(Equal(s.want), s.name)
+		}
 	}
 }
 
