@@ -132,6 +132,10 @@ var aboutPeople = []situation{
 	}), handsOver(candorv1alpha1.MergeObstacle)},
 }
 
+func pendingFor(age time.Duration) change {
+	return func(f *fixture) { f.checks().Hold, f.checks().HoldTime = candorv1alpha1.HoldPending, ago(age) }
+}
+
 var aboutServers = []situation{
 	{"Renovate 2201: CI has not started", checksAre(5*time.Minute, checks{}), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-05T10:55:00Z")},
 	{"Renovate 46236: the pipeline is that of the previous commit", func(f *fixture) { f.checks().Commit = "previous" }, waitsFor(candorv1alpha1.MergeChecks)},
@@ -149,6 +153,9 @@ var aboutServers = []situation{
 	{"the first check runs", checksAre(5*time.Minute, checks{Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"a check has waited for a runner for a day", checksAre(day, checks{Pending: true}), handsOver(candorv1alpha1.MergeChecksUnknown)},
 	{"a failed check runs again after the weekend", checksAre(4*day, checks{Failed: "test", Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
+	{"a required check has not reported for an hour", pendingFor(time.Hour), waitsFor(candorv1alpha1.MergeServer)},
+	{"a required check has not reported for a day", pendingFor(day), handsOver(candorv1alpha1.MergeChecksUnknown)},
+	{"the rules have been met since before the weekend", all(pendingFor(4*day), hold(candorv1alpha1.HoldNone)), mergesNow},
 	{"the checks passed before the weekend", checksAre(4*day, checks{Passed: true}), mergesNow},
 	{"the checks have not been read yet", func(f *fixture) { f.record().Checks = nil }, waitsFor(candorv1alpha1.MergeChecks)},
 	{"the token may not read the checks", caveat(candorv1alpha1.CaveatChecksUnreadable), handsOver(candorv1alpha1.MergeChecksUnknown)},
