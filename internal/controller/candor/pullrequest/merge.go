@@ -121,7 +121,9 @@ func (c *check) recordRequest(ctx context.Context) (bool, error) {
 	if err := errors.Join(c.Client.Get(ctx, client.ObjectKeyFromObject(c.update), &latest), c.readSurroundings(ctx)); err != nil {
 		return false, err
 	}
-	c.update.Status = latest.Status // staging can have failed during the rendering
+	// Staging can have failed during the rendering. The record stays as it was stored before this check.
+	latest.Status.PullRequest = c.update.Status.PullRequest
+	c.update.Status = latest.Status
 
 	if c.record = pullrequest.NotePlan(c.facts()); !c.record.MergePlan.HasReason(candorv1alpha1.MergeDue) {
 		return false, nil

@@ -276,6 +276,58 @@ func TestAPersonsMergeGetsNoPullRequestThatGoesBack(t *testing.T) {
 	f.Expect(u.Status.PullRequestHistory).To(HaveEach(HaveField("Automatic", false)))
 }
 
+// newCluster returns a fixture for a named cluster that deploys one directory, and follows the cluster "staging".
+func newCluster(t *testing.T, git *gitserver.Server, name, directory, schedule string) *fixture {
+	f := newFixture(t)
+	f.git, f.running = git, f.newReconciler()
+	f.running.Cluster = name
+	f.enableMerges()
+
+	f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{git.URL} })
+	f.edit(f.policy, func() {
+		f.policy.Spec.GitOpsRepo.Host, f.policy.Spec.GitOpsRepo.Paths = git.URL, []string{directory}
+		f.policy.Spec.Fixes.After = &candorv1alpha1.Staging{Clusters: []string{"staging"}}
+		f.policy.Spec.Fixes.Merge.Schedule = schedule
+	})
+	return f
+}
+
+func TestProductionReadsAStagingClusterAgainBeforeItMerges(t *testing.T) {
+	withProbe := deployment("web", "web:1.0.0") + "        readinessProbe: {tcpSocket: {port: 80}}\n"
+
+	for _, lastState := range []candorv1alpha1.RolloutState{candorv1alpha1.RolloutRunning, candorv1alpha1.RolloutFailed} {
+		t.Run(string(lastState), func(t *testing.T) {
+			git := gitserver.StartGitHub(t, map[string]string{"staging/web.yaml": withProbe, "production/web.yaml": withProbe})
+			staging, f := newCluster(t, git, "staging", "staging", "* * * * *"), newCluster(t, git, "east", "production", "* 15 * * *")
+
+			first := staging.openToMerge("web")
+			staging.expectMerged(first, time.Hour)
+			staging.recordRollout(first, candorv1alpha1.RolloutRunning)
+			staging.tend(first, 0)
+
+			u := f.addUpdate("shop", "web")
+			proven := *first.Status.Proposal
+			proven.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingProven, Cluster: "staging"}
+			f.judge(u, proven)
+			f.reconcile(u, 0) // it stores the outcome first
+			f.expect(u, poll, "PullRequestOpen")
+			f.expectPlan(u, 3*time.Hour-poll-time.Minute, "Candor", "Schedule")
+
+			staging.recordRollout(first, lastState)
+			staging.tend(first, 0)
+			f.expectPlan(u, time.Minute, "Candor", "Confirming")
+			f.tend(u, 0)
+			f.Expect(git.PullRequests()[1].MergedByAPI).To(Equal(lastState == candorv1alpha1.RolloutRunning))
+		})
+	}
+}
+
+func TestAStagingClusterLeavesADirectoryWithoutItsNameToAPerson(t *testing.T) {
+	git := gitserver.StartGitHub(t, map[string]string{"addons/web.yaml": deployment("web", "web:1.0.0")})
+	f := newCluster(t, git, "staging", "addons", "* * * * *")
+	f.expectPlan(f.openToMerge("web"), time.Hour, "Person", "OtherClusters")
+}
+
 func TestACrashAtAnyStepLeavesOneMergeAndOneWayBack(t *testing.T) {
 	slow.Scenario(t)
 	edits := newEdits()
