@@ -185,11 +185,11 @@ var waits = []condition{
 		isUnmet: hasInNamespace(underWay),
 	},
 	{
-		reason: candorv1alpha1.MergeCanary, skipsStaging: true, clause: "once the version runs in the namespace that is taking it now",
+		reason: candorv1alpha1.MergeCanary, skipsStaging: true, clause: "once the version works in another namespace, which is deploying it first",
 		isUnmet: (*subject).awaitsCanary,
 	},
 	{
-		reason: candorv1alpha1.MergeConfirming, skipsStaging: true, clause: "after a last look at staging and the tag",
+		reason: candorv1alpha1.MergeConfirming, skipsStaging: true, clause: "once it has checked staging and the tag again",
 		isUnmet: func(s *subject) bool { return !isConfirmed(s.Update.Status.Readiness, s.Now) },
 	},
 	{
