@@ -52,12 +52,15 @@ func (r *recipient) addAlarms(p *Plan) {
 
 	updates := r.listUpdatesWithRollouts()
 	// Right after an upgrade, the imageupdate controller has yet to find out whether a workload is down, and whether it is in staging.
-	alarms := slices.DeleteFunc(rollout.ListAlarms(updates...), func(a rollout.Alarm) bool { return a.Rollout.Staging == nil })
+	// After a merged revert, the status calls the merge reverted only once the previous image is scanned again.
+	alarms := slices.DeleteFunc(rollout.ListAlarms(updates...), func(a rollout.Alarm) bool { return a.Rollout.Staging == nil || nextstep.HasGoneBack(a) })
 	current := r.foldAlarms(alarms)
 
 	var raised, ended []sinkformat.Alarm
 	for _, a := range current {
 		previous := findAlarm(r.status.Alarms, a.record)
+		a.record.RevertNotified = a.record.Name != "" && nextstep.FindRevert(a.Alarm) != ""
+
 		// Alertmanager forgets an alert that is not resent.
 		if isNews(a.record, previous) || sinkformat.FormatOf(r.Sink).IsStateless {
 			raised = append(raised, r.describeAlarm(a, previous))
@@ -65,11 +68,18 @@ func (r *recipient) addAlarms(p *Plan) {
 	}
 	for _, received := range r.status.Alarms {
 		if !slices.ContainsFunc(current, func(a currentAlarm) bool { return continues(a.record, received) }) {
-			ended = append(ended, r.describeEnd(received, rollout.FindEnd(received, updates...)))
+			ended = append(ended, r.describeEnd(received, updates))
 		}
 	}
 
 	p.Messages = slices.Concat(r.alarmMessages(raised), r.alarmMessages(ended), p.Messages)
+}
+
+// HasNewRevert reports whether a change to an ImageUpdate adds the way back to an alarm. Its message should wait for no other change, because
+// Alertmanager shows the link only if it arrives before the first notification.
+func HasNewRevert(before, after *candorv1alpha1.ImageUpdate) bool {
+	hasRevert := func(a rollout.Alarm) bool { return nextstep.FindRevert(a) != "" }
+	return slices.ContainsFunc(rollout.ListAlarms(after), hasRevert) && !slices.ContainsFunc(rollout.ListAlarms(before), hasRevert)
 }
 
 func (r *recipient) listUpdatesWithRollouts() []*candorv1alpha1.ImageUpdate {
@@ -164,7 +174,10 @@ func isNews(record candorv1alpha1.Alarm, previous *candorv1alpha1.Alarm) bool {
 		return true
 	case record.Name == "":
 		return record.StartTime.Sub(previous.StartTime.Time) >= crowdPeriod
+	case record.RevertNotified && !previous.RevertNotified: // No alarm waits for the Git server, so that link can come later.
+		return true
 	default:
+		record.RevertNotified = previous.RevertNotified
 		return !rollout.IsSameAlarm(record, *previous)
 	}
 }
@@ -175,6 +188,10 @@ func (r *recipient) describeAlarm(a currentAlarm, previous *candorv1alpha1.Alarm
 		alarm.Key = hash(alarm.Key, fmt.Sprint(previous.Down), formatTime(previous.StartTime.Time))
 	}
 
+	if alarm.Revert = nextstep.FindRevert(a.Alarm); alarm.Revert != "" {
+		alarm.Key = hash(alarm.Key, alarm.Revert)
+	}
+
 	alarm.Previous, alarm.Others = previous, a.others
 	alarm.Serves = !a.Down && !a.Rollout.ScaledToZero && a.Kind != "CronJob"
 	alarm.Cause, alarm.ImageUpdate, alarm.Owner = a.Rollout.Cause, a.Update.Name, a.Update.Spec.Owner
@@ -183,9 +200,10 @@ func (r *recipient) describeAlarm(a currentAlarm, previous *candorv1alpha1.Alarm
 	return alarm
 }
 
-func (r *recipient) describeEnd(received candorv1alpha1.Alarm, end rollout.End) sinkformat.Alarm {
+func (r *recipient) describeEnd(received candorv1alpha1.Alarm, updates []*candorv1alpha1.ImageUpdate) sinkformat.Alarm {
+	end := rollout.FindEnd(received, updates...)
 	alarm := r.newAlarm(received, received, end)
-	alarm.Sentences = nextstep.DescribeEnd(received, end)
+	alarm.Sentences = nextstep.DescribeEnd(received, end, updates)
 	return alarm
 }
 

@@ -64,7 +64,7 @@ func (r *recipient) listFollowUps(first *candorv1alpha1.ImageUpdate) []followUp 
 		}
 
 		list = append(list, r.listWithdrawals(u, received)...)
-		if f := r.newFollowUp(u, nextstep.Of(u).WithWitness(u, r.Updates), received); r.selectsUpdate(u) && f.isWorthFollowing(u == first) {
+		if f := r.newFollowUp(u, nextstep.Of(u).WithNeighbors(r.Updates).WithWitness(u, r.Updates), received); r.selectsUpdate(u) && f.isWorthFollowing(u == first) {
 			list = append(list, f)
 		}
 	}
@@ -121,6 +121,8 @@ func (r *recipient) newFollowUp(u *candorv1alpha1.ImageUpdate, step nextstep.Ste
 	case defect != "": // The defect is the same news while its replacement starts or stops waiting.
 		state = fmt.Sprint(step.PullRequest, defect)
 	case step.Candidate == nil: // The step is advice or a failed search, which only the reason identifies.
+		state += step.Reason
+	case step.Merger == candorv1alpha1.MergerCandor: // An approval can be followed by another rule that needs a person.
 		state += step.Reason
 	case imageupdate.IsHarmful(step.Candidate): // A later search can add this warning, for example after the values have changed.
 		state += "harmful"
@@ -304,7 +306,7 @@ func (r *recipient) addWithdrawals(m *Message) {
 		update := &m.Updates[i]
 		u := &r.Updates[slices.IndexFunc(r.Updates, func(u candorv1alpha1.ImageUpdate) bool { return u.UID == update.UID })]
 
-		if f := r.newFollowUp(u, update.Step, received); f.awaitsPerson || f.isEnding {
+		if f := r.newFollowUp(u, update.Step, received); f.awaitsPerson || f.isEnding || update.Step.IsLeftToCandor() {
 			m.stepRecords = append(m.stepRecords, f.stepRecord)
 		}
 

@@ -98,6 +98,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	hasChangedSteps := c.addDigestSteps(m, followUps)
 	c.addPullRequests(m, o.updates.ListReady(c.selectsProposal), followUps)
 	c.addUndeployed(m)
+	c.addMerges(m)
 	rejected := c.listRejectedPullRequests()
 	m.addWarnings(rejected)
 

@@ -22,10 +22,12 @@ const (
 	// stateUnknown differs from every state, so the next daily message lists the step. It is for a withdrawal that did not fit into a
 	// message.
 	stateUnknown = "?"
+	// stateMerged is for one of Candor's own merges that a digest has listed. Its subject identifies the pull request.
+	stateMerged = "="
 )
 
 // stepRecord is the state in which a chat sink has received a step. Both fields are short hashes, except for the states
-// stateWithdrawn, stateRecovered and stateUnknown.
+// stateWithdrawn, stateRecovered, stateMerged and stateUnknown.
 type stepRecord struct {
 	// subject identifies the ImageUpdate and the version that the step is about.
 	subject string

@@ -202,6 +202,34 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	}
 }
 
+// mergeOverlap is how much older than the last digest a merge can be, if it had not reached the cache by then.
+const mergeOverlap = 10 * time.Minute
+
+// addMerges adds to a digest Candor's own merges since the last one, and counts the pull requests that are left to Candor. The sink's minimum
+// severity does not apply, because a deployed update no longer shows what it has removed.
+func (c chatPlanner) addMerges(m *Message) {
+	received := parseStepRecords(c.status.NotifiedSteps)
+	for _, merged := range nextstep.ListMerges(c.Updates) {
+		record := stepRecord{hash(merged.URL)[:subjectLength], stateMerged}
+		if merged.Time.After(c.status.LastDigestTime.Add(-mergeOverlap)) && received.stateOf(record.subject) == "" {
+			m.Overview.Merges = append(m.Overview.Merges, merged)
+		}
+
+		// The next digest's period overlaps this one, and must not repeat the merge. That digest removes the record.
+		if merged.Time.After(c.now.Add(-mergeOverlap - time.Second)) {
+			m.stepRecords = slices.Insert(m.stepRecords, 0, record)
+		}
+	}
+
+	automatic := sets.New[string]()
+	for i := range c.Updates {
+		if pr := c.Updates[i].Status.PullRequest; pr.IsOpen() && pr.MergePlan.IsByCandor() && nextstep.Of(&c.Updates[i]).IsLeftToCandor() {
+			automatic.Insert(pr.URL)
+		}
+	}
+	m.Overview.AutomaticPullRequests = len(automatic)
+}
+
 // listRejectedPullRequests returns the pull requests of other tools whose version is rejected, by URL. The sink's minimum
 // severity does not apply.
 func (c chatPlanner) listRejectedPullRequests() map[string]nextstep.OtherPullRequest {

@@ -124,7 +124,7 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			continue
 		}
 
-		step := nextstep.Of(u)
+		step := nextstep.Of(u).WithNeighbors(r.Updates)
 		isDeclined := step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer())
 		switch {
 		case isProgram && len(judgment.ListReviews(u, u.Status.Offer())) > 0:
@@ -132,6 +132,9 @@ func (r *recipient) listPendingUpdates(plan *Plan) (pending []sinkformat.Update,
 			continue
 		case isChat && step.AwaitsRollout:
 			// Git already has the version. If the rollout needs a person, an alarm or the digest reports that.
+			continue
+		case isChat && step.IsLeftToCandor() && !isLinkDue && !imageupdate.RemovesNewExploit(u.Status.Offer(), r.now):
+			// The digest lists the merge. The offer stays pending, so it gets its message as soon as it needs a person.
 			continue
 		case isDeclined && !isLinkDue:
 			// A declined version is proposed again only if it has since become the fix for a new exploit.
@@ -188,16 +191,19 @@ func MayCauseMessage(before, after *candorv1alpha1.ImageUpdate, now time.Time) b
 		return false
 	case !equality.Semantic.DeepEqual(imageupdate.WithLinkedOffer(before).Status.Offer(), offer):
 		return true
-	default:
-		return awaitsCheck(nextstep.Of(before)) && !awaitsCheck(nextstep.Of(after))
 	}
+
+	earlier, step := nextstep.Of(before), nextstep.Of(after)
+	hasPassedLimit := earlier.Reason == string(candorv1alpha1.WaitOpenLimit) && step.Reason != earlier.Reason
+	needsPerson := earlier.IsLeftToCandor() && !step.IsLeftToCandor()
+	return hasPassedLimit || needsPerson || (awaitsCheck(earlier) && !awaitsCheck(step))
 }
 
 // summarizeFailures returns a text for each of u's alarms, and for each version that needs a review because of a rollout.
 func summarizeFailures(u *candorv1alpha1.ImageUpdate) []string {
 	var failures []string
 	for _, a := range rollout.ListAlarms(u) {
-		failures = append(failures, fmt.Sprint(a.Alarm))
+		failures = append(failures, fmt.Sprint(a.Alarm, nextstep.FindRevert(a), nextstep.HasGoneBack(a)))
 	}
 	for i := range u.Status.Candidates {
 		if c := &u.Status.Candidates[i]; imageupdate.HasBadRollout(c) {
@@ -249,7 +255,7 @@ func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step, link string) s
 	return sinkformat.Update{
 		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary),
 		Image: u.Spec.Image, Proposal: &proposal, Containers: u.Spec.Containers, PullRequest: nextstep.OwnPullRequest(u), Step: step,
-		LinkKey: link,
+		Merger: step.Merger, LinkKey: link,
 	}
 }
 
@@ -301,7 +307,7 @@ func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat
 	addsPullRequest := first.PullRequest == "" && second.PullRequest != ""
 	addsLink := first.LinkKey == "" && second.LinkKey != ""
 	if addsPullRequest || addsLink {
-		first.PullRequest, first.Step = second.PullRequest, second.Step
+		first.PullRequest, first.Merger, first.Step = second.PullRequest, second.Merger, second.Step
 		first.LinkKey = second.LinkKey
 	}
 	updates[i] = first

@@ -251,6 +251,10 @@ type Alarm struct {
 	// +kubebuilder:validation:MaxLength=253
 	StuckPod string `json:"stuckPod,omitempty"`
 
+	// revertNotified is true if the sink has received the pull request that goes back from Candor's own merge.
+	// +optional
+	RevertNotified bool `json:"revertNotified,omitempty"`
+
 	// startTime is the time since which the workload is down, or else the time of its failure.
 	// +required
 	StartTime metav1.Time `json:"startTime,omitzero"`

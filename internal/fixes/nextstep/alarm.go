@@ -35,7 +35,7 @@ var endPredicates = map[rollout.End][2]string{
 }
 
 // DescribeEnd says why an earlier alarm has ended. An alarm without a name stands for the workloads that a sink has not received by name.
-func DescribeEnd(a candorv1alpha1.Alarm, end rollout.End) Sentences {
+func DescribeEnd(a candorv1alpha1.Alarm, end rollout.End, updates []*candorv1alpha1.ImageUpdate) Sentences {
 	if a.Name == "" {
 		state := "has an alarm"
 		if a.Down {
@@ -48,7 +48,25 @@ func DescribeEnd(a candorv1alpha1.Alarm, end rollout.End) Sentences {
 	if end == rollout.EndReplaced && a.Down {
 		words[1] = ", and its outage has ended."
 	}
-	return say(RoleAction, nameWorkload(a), own(words[0]), quote(a.Version), own(words[1]))
+	ending := say(RoleAction, nameWorkload(a), own(words[0]), quote(a.Version), own(words[1]))
+
+	m, u := findMergeOf(a, updates)
+	if m == nil {
+		return ending
+	}
+
+	switch {
+	case end == rollout.EndRecovered && m.RevertState == candorv1alpha1.PullRequestMerged:
+		ending = say(RoleAction, nameWorkload(a), own(" works with "), quote(a.Version),
+			own(" now, but is about to leave it, because "), linkTo(m.RevertURL), own(" was merged."))
+	case end == rollout.EndRecovered && m.RevertURL != "":
+		ending = slices.Concat(ending, say(RoleAction, own("Do not merge "), linkTo(m.RevertURL), own(", which would go back.")))
+	}
+
+	if rollout.FindProblem(u) == nil {
+		ending = slices.Concat(ending, say(RoleAction, own("This update no longer pauses Candor's merges.")))
+	}
+	return ending
 }
 
 func nameWorkload(a candorv1alpha1.Alarm) Part {

@@ -77,7 +77,7 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 	}
 	step.PullRequest = pr.URL
 	step.IsExternal = pr.External
-	return step.withMerger(pr)
+	return step.withMerger(u, j)
 }
 
 var statesByEffect = map[judgment.Effect]State{judgment.Allow: Ready, judgment.Wait: Waiting}

@@ -72,8 +72,10 @@ type Step struct {
 	IsTradeOff bool `json:"tradeOff,omitempty"`
 	// IsExternal is true if a user or another tool opened the pull request.
 	IsExternal bool `json:"external,omitempty"`
-	// Merger is the one who merges the PullRequest. It is empty unless the policy has fixes.merge.
-	Merger candorv1alpha1.Merger `json:"merger,omitempty"`
+	// Merger is the one who merges the PullRequest, and MergeReason is the first condition for Candor's merge that is not met. Both are
+	// empty unless the policy has fixes.merge, and if nobody should merge.
+	Merger      candorv1alpha1.Merger      `json:"merger,omitempty"`
+	MergeReason candorv1alpha1.MergeReason `json:"mergeReason,omitempty"`
 	// AwaitsRollout is true if Git has the fix, but the vulnerable image still runs. During a chart's upgrade, there is no Candidate.
 	AwaitsRollout bool `json:"awaitsRollout,omitempty"`
 	// Obstacle is set if a merge is not deployed without a person. The Message describes it.
@@ -163,7 +165,7 @@ func At(u *candorv1alpha1.ImageUpdate, now time.Time) Step {
 		step.Alarm = new(rollout.NewAlarm(linked, r))
 	}
 	step.body = step.body.withLinks(addresses)
-	step.notes = listNotes(linked, step)
+	step.notes = append(step.notes, listNotes(linked, step)...)
 	step.later = describeLater(linked, step)
 	step.Others = listOthers(u, step.PullRequest)
 
@@ -218,7 +220,7 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		return stepOfCondition(Declined, condition)
 	case pr.Wait != nil:
-		return stepOfWait(u, condition)
+		return stepOfWait(u, condition).withFutureMerger(u)
 	case needsRestart, isForbidden, imageupdate.IsManagedByOLM(u), opensNoPullRequests && advice != nil:
 		return stepOfAdvice(advice)
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows

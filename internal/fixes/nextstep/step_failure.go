@@ -11,7 +11,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/fixes/staging"
@@ -58,12 +57,13 @@ func stepOfProblem(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Ste
 	}
 
 	if !rollout.IsAlarm(r) {
-		step.body = slices.Concat(say(RoleAction, own(helpRollout)), say(RoleAction, quote(rollout.DescribeProblem(u.Namespace, r))), diagnosis)
+		step.body = slices.Concat(say(RoleAction, own(helpRollout)), say(RoleAction, quote(rollout.DescribeProblem(u.Namespace, r))),
+			describeAutomaticMerge(u, r), diagnosis)
 		return step
 	}
 
 	step.Failure = r
-	step.body = slices.Concat(describeWayBack(u, r), describeAutomaticMerge(merge.FindMerge(u, r)), diagnosis)
+	step.body = slices.Concat(describeWayBack(u, r), describeAutomaticMerge(u, r), diagnosis)
 	return step
 }
 

@@ -49,6 +49,10 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	case isMerged(u):
 		step.merged = u.Status.PullRequest.URL
 		step.body = say(RoleAction, own("Pull request "), linkTo(step.merged), own(" was merged."))
+		if m := u.Status.PullRequest.AutomaticMerge; m != nil && m.URL == step.merged {
+			step.Merger = candorv1alpha1.MergerCandor
+			step.body = say(RoleAction, own("Candor merged "), linkTo(step.merged), own("."))
+		}
 	case condition.Reason != candorv1alpha1.ReasonRolloutPending:
 	case imageupdate.HasDeployer(u):
 		step.body = say(RoleAction, own("Git already sets the proposed version."))

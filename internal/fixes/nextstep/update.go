@@ -131,6 +131,7 @@ func NewIndex(updates []candorv1alpha1.ImageUpdate, now time.Time) Index {
 			continue
 		}
 		u := newUpdate(resource, now)
+		u.Step = u.WithNeighbors(updates)
 		for _, c := range resource.Spec.Containers {
 			index[indexKey{resource.Namespace, c.Finding, resource.Spec.Image.Digest}] = u
 		}

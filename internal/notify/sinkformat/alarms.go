@@ -33,6 +33,8 @@ type Alarm struct {
 	Serves                               bool
 	Cause                                candorv1alpha1.FailureCause
 	ImageUpdate, Owner, PullRequest, URL string
+	// Revert is the open pull request that goes back from Candor's own merge.
+	Revert string
 }
 
 // alarmBody is an Alarm in the Webhook and CloudEvents formats.
@@ -48,6 +50,7 @@ type alarmBody struct {
 	Cause       candorv1alpha1.FailureCause `json:"cause,omitempty"`
 	Summary     string                      `json:"summary"`
 	PullRequest string                      `json:"pullRequest,omitempty"`
+	Revert      string                      `json:"revert,omitempty"`
 	ImageUpdate string                      `json:"imageUpdate,omitempty"`
 	Owner       string                      `json:"owner,omitempty"`
 	Others      int                         `json:"others,omitempty"`
@@ -66,7 +69,7 @@ func (m Message) alarmBodies() []alarmBody {
 		bodies = append(bodies, alarmBody{
 			ID: a.ID, State: state, End: a.End, Resource: Resource{Namespace: a.Namespace, Kind: a.Kind, Name: a.Name},
 			Down: a.Down, Staging: a.Staging, StartTime: a.StartTime.UTC(), Version: a.Version, Cause: a.Cause, Summary: a.Sentences.String(),
-			PullRequest: a.PullRequest, ImageUpdate: a.ImageUpdate, Owner: a.Owner, Others: a.Others, URL: a.URL, Key: a.Key,
+			PullRequest: a.PullRequest, Revert: a.Revert, ImageUpdate: a.ImageUpdate, Owner: a.Owner, Others: a.Others, URL: a.URL, Key: a.Key,
 		})
 	}
 	return bodies
@@ -89,6 +92,9 @@ func (m Message) alarmAlerts() []Alert {
 		annotations["runbook_url"] = alarmRunbook
 		if a.PullRequest != "" {
 			annotations["pull_request"] = a.PullRequest
+		}
+		if a.Revert != "" {
+			annotations["revert"] = a.Revert
 		}
 		alerts = append(alerts, WithURL([]Alert{FiringAlert(labels, annotations, a.StartTime.Time, m.Time)}, a.URL)...)
 

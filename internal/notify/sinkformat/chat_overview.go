@@ -16,6 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
+// maxMerges is the number of Candor's own merges that a digest names. The overview is not divided, and must fit into a message for Discord.
+const maxMerges = 8
+
 // describeSummary returns a plan. Each part of a divided summary has either the Overview or the Steps.
 func (m Message) describeSummary() []section {
 	o := m.Overview
@@ -61,6 +64,7 @@ func (m Message) describeDigest(maxItems int) []section {
 		o.describeOutage(), o.Scans.describe(m.namespaceFlag()))
 	open := counts{}.with(o.PullRequests, "ready to merge")
 	open = open.with(o.StuckPullRequests, choose(o.StuckPullRequests, "needs a person", "need a person"))
+	open = open.with(o.AutomaticPullRequests, "left to Candor")
 	if len(open) > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Pull requests"), plain(": %s. See ", open), command, plain(".")})
@@ -79,7 +83,25 @@ func (m Message) describeDigest(maxItems int) []section {
 	if d.LLMUsage != nil {
 		lead = append(lead, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
 	}
-	return slices.Insert(sections, 0, lead)
+	return slices.Concat([]section{lead}, sections, m.describeMerges(maxItems))
+}
+
+// describeMerges comes last, because it asks for nothing.
+func (m Message) describeMerges(maxItems int) []section {
+	merges := m.Overview.Merges
+	if len(merges) == 0 {
+		return nil
+	}
+
+	listed := min(len(merges), maxItems, maxMerges)
+	lines := section{{bold("Merged by Candor"), plain(": %s.", findings.FormatCount(len(merges), "pull request"))}}
+	for _, merged := range merges[:listed] {
+		lines = append(lines, describeSentences(merged.Sentences())...)
+	}
+	if more := len(merges) - listed; more > 0 {
+		lines = append(lines, line{plain("And %d more. See ", more), code("kubectl candor updates "+m.namespaceFlag(), maxChatName), plain(".")})
+	}
+	return []section{lines}
 }
 
 func (m Message) describeOmittedChanges() []section {

@@ -103,6 +103,9 @@ func (m Message) stepTopics() []topic {
 	if m.Overview != nil && m.Overview.Undeployed > 0 {
 		topics = append(topics, topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"})
 	}
+	if m.Overview != nil && len(m.Overview.Merges) > 0 {
+		topics = append(topics, topic{text: countFixes(len(m.Overview.Merges)) + " merged by Candor"})
+	}
 	return topics
 }
 

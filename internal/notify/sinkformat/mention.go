@@ -23,10 +23,11 @@ func (m Message) mention() string {
 	return ""
 }
 
-// isWorthMentioning is false in staging, and for an outage that has eased or ended.
+// isWorthMentioning is false in staging, for an outage that has eased or ended, and if only the way back is new.
 func (a Alarm) isWorthMentioning() bool {
 	hasEased := a.Previous != nil && a.Previous.Down && !a.Down
-	return a.End == "" && !a.Staging && !hasEased
+	isKnown := a.Previous != nil && a.Record.RevertNotified && a.Previous.Version == a.Version && a.Previous.Down == a.Down
+	return a.End == "" && !a.Staging && !hasEased && !isKnown
 }
 
 // isAboutNewExploit reports whether the line has an exploit that the sink does not know to be present in any workload.

@@ -40,6 +40,10 @@ type Overview struct {
 	PullRequests int
 	// StuckPullRequests is the number of open pull requests that need more than a merge, for example because a check has failed.
 	StuckPullRequests int
+	// AutomaticPullRequests is the number of open pull requests that Candor merges without a person.
+	AutomaticPullRequests int
+	// Merges holds Candor's own merges since the previous digest.
+	Merges []nextstep.Merge
 	// Failed is the number of updates with which a workload has an alarm.
 	Failed int
 	// Undeployed is the number of merged fixes that are not deployed without a person.
@@ -196,17 +200,18 @@ func (o *Overview) NamedExploits() []NewsID {
 }
 
 func (o *Overview) isEmpty() bool {
-	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && !o.hasGaps() && !o.OmitsIDs
+	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && len(o.Merges) == 0 && !o.hasGaps() && !o.OmitsIDs
 }
 
 func (o *Overview) hasGaps() bool {
 	return o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero() || o.ExploitOutages.KEV != nil
 }
 
-// HasChanges reports whether a Finding or an entry has changed since the previous digest. m's Digest and Overview must be set.
+// HasChanges reports whether a Finding or an entry has changed, or Candor has merged, since the previous digest. m's Digest and Overview
+// must be set.
 func (m Message) HasChanges() bool {
 	o := m.Overview
-	hasProgress := o.Vulnerabilities.hasChanges() || o.Checks.hasChanges()
+	hasProgress := o.Vulnerabilities.hasChanges() || o.Checks.hasChanges() || len(o.Merges) > 0
 	isUnknown := o.OmitsIDs || m.OmitsChanges
 
 	return hasProgress || isUnknown || len(m.News) > 0 || len(m.Events) > 0 || len(m.Digest.Changes) > 0

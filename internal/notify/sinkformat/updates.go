@@ -27,6 +27,7 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate          `json:"proposal"`
 	Containers  []candorv1alpha1.AffectedContainer `json:"containers"`
 	PullRequest string                             `json:"pullRequest,omitempty"`
+	Merger      candorv1alpha1.Merger              `json:"merger,omitempty"`
 	// Step is only for chat.
 	Step nextstep.Step `json:"-"`
 	// LinkKey is set for chat if the Step names a pull request that removes a new exploit.

@@ -76,6 +76,11 @@ func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.Ty
 			return
 		}
 
+		delay := r.GroupingDelay
+		if notify.HasNewRevert(before, after) {
+			delay = 0
+		}
+
 		// A deleted namespace has no labels that could select a ClusterSignalPolicy, so a sink's own alarms count too.
 		policies := cache.LoadCachedPolicies(ctx, r.Client, before.Namespace)
 		governing := policies.For(findings.Identity{Provider: imageupdate.ProviderOf(before), Namespace: before.Namespace})
@@ -86,7 +91,7 @@ func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.Ty
 		for _, p := range slices.Concat(governing, withAlarms) {
 			for _, sink := range notify.SinksOf(&p) {
 				if policy.IsCluster(&p) == isCluster {
-					queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
+					queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, delay)
 				}
 			}
 		}

@@ -1,0 +1,116 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package nextstep
+
+import (
+	"cmp"
+	"path"
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/merge"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
+)
+
+// This file is about the merges that Candor has made, and about their way back.
+
+// Merge is a pull request that Candor has merged itself.
+type Merge struct {
+	Namespace, URL string
+	// Version is a text such as "nginx 1.27.5" or "chart store 1.0.1".
+	Version string
+	Time    time.Time
+}
+
+// Sentences returns a text such as "nginx 1.27.5 in team-a: URL".
+func (m Merge) Sentences() Sentences {
+	return say(RoleAction, quote(m.Version), own(" in "), quote(m.Namespace), own(": "), linkTo(m.URL))
+}
+
+// ListMerges returns each of Candor's own merges once, oldest first.
+func ListMerges(updates []candorv1alpha1.ImageUpdate) []Merge {
+	var merges []Merge
+	for i := range updates {
+		u := &updates[i]
+		for _, e := range u.Status.PullRequestHistory {
+			if !e.Automatic {
+				continue
+			}
+
+			name := path.Base(u.Spec.Image.Repository)
+			if chart, _ := imageupdate.RunningChart(u); chart != "" && imageupdate.KindOf(u) == candorv1alpha1.SearchChart {
+				name = "chart " + chart
+			}
+			merges = append(merges, Merge{Namespace: u.Namespace, URL: e.URL, Version: name + " " + e.Version, Time: e.Time.Time})
+		}
+	}
+	slices.SortFunc(merges, func(a, b Merge) int {
+		return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.URL, b.URL), cmp.Compare(a.Version, b.Version))
+	})
+
+	isListed := map[string]bool{}
+	return slices.DeleteFunc(merges, func(m Merge) bool { // several images can share a pull request
+		isRepeated := isListed[m.URL]
+		isListed[m.URL] = true
+		return isRepeated
+	})
+}
+
+// FindRevert returns the address of the open pull request that goes back from an Alarm's version, or an empty string.
+func FindRevert(a rollout.Alarm) string {
+	if m := merge.FindMerge(a.Update, a.Rollout); m != nil && m.RevertState == candorv1alpha1.PullRequestOpen {
+		return m.RevertURL
+	}
+	return ""
+}
+
+// HasGoneBack reports whether both Git and the workload have left an Alarm's version, which Candor had merged.
+func HasGoneBack(a rollout.Alarm) bool {
+	m := merge.FindMerge(a.Update, a.Rollout)
+	return m != nil && m.RevertState == candorv1alpha1.PullRequestMerged && !a.Rollout.EndTime.IsZero() && !a.Down && a.StuckPod == ""
+}
+
+// describeRevert returns the way back from one of Candor's own merges, or nothing unless its pull request is open or merged.
+func describeRevert(m *candorv1alpha1.AutomaticMerge) Sentences {
+	switch {
+	case m == nil:
+		return nil
+	case m.RevertState == candorv1alpha1.PullRequestOpen:
+		return say(RoleAction, own("To go back, merge "), linkTo(m.RevertURL), own(", unless the new version has changed the workload's data."))
+	case m.RevertState == candorv1alpha1.PullRequestMerged:
+		return say(RoleAction, own("Git has the previous version again, so check that "), linkTo(m.RevertURL), own(" is deployed."))
+	default:
+		return nil
+	}
+}
+
+// describeAutomaticMerge tells a reader who has merged nothing where the version of a rollout with a problem came from.
+func describeAutomaticMerge(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Sentences {
+	m := merge.FindMerge(u, r)
+	if m == nil {
+		return nil
+	}
+	return say(RoleAction, own("Candor merged "), linkTo(m.URL),
+		own(" at "+m.Time.UTC().Format(imageupdate.MinuteLayout)+", and has paused its merges in namespace "), quote(u.Namespace), own("."))
+}
+
+// findMergeOf returns Candor's own merge of an earlier alarm's version, and the ImageUpdate that records it. Both can be nil.
+func findMergeOf(a candorv1alpha1.Alarm, updates []*candorv1alpha1.ImageUpdate) (*candorv1alpha1.AutomaticMerge, *candorv1alpha1.ImageUpdate) {
+	for _, u := range updates {
+		for i := range u.Status.Rollouts {
+			r := &u.Status.Rollouts[i]
+			m := merge.FindMerge(u, r)
+			if m == nil {
+				continue
+			}
+
+			if other := rollout.NewAlarm(u, r); rollout.IsSameWorkload(a, other.Alarm) && a.Version == other.Version {
+				return m, u
+			}
+		}
+	}
+	return nil, nil
+}
