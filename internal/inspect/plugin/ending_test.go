@@ -84,11 +84,39 @@ func TestTheListsNameTheImageThatBroughtAFix(t *testing.T) {
 	out, _ = s.run(t, "export", "-A", "-o=csv")
 	rows, err := csv.NewReader(strings.NewReader(out)).ReadAll()
 	g.Expect(err).NotTo(HaveOccurred())
-	last := len(rows[0]) - 1
-	g.Expect([]string{rows[0][last], rows[1][last]}).To(HaveExactElements("Fixed by", fixingImage))
+	last := len(rows[0]) - 3
+	g.Expect(rows[0][last:]).To(HaveExactElements("Fixed by", "Pull request", "Merged by"))
+	g.Expect(rows[1][last:]).To(HaveExactElements(fixingImage, "", ""))
 
 	out, _ = s.run(t, "export", "-A", "-o=csv", "--until=24h")
 	g.Expect(out).To(And(ContainSubstring(xz), Not(ContainSubstring(fixingImage))), "the period ends before the fix")
+}
+
+func TestTheListsSayThatCandorMergedAFix(t *testing.T) {
+	const url = "https://git.example.com/pulls/7"
+	g, s := NewWithT(t), newNamespaceWithFixes(t)
+	s.put(t, load.Findings, newFixedFinding(fixingImage))
+	s.put(t, load.Updates, &candorv1alpha1.ImageUpdate{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"},
+		Status: candorv1alpha1.ImageUpdateStatus{
+			State:              candorv1alpha1.UpdateObsolete,
+			PullRequestHistory: []candorv1alpha1.PullRequestEvent{{State: "Merged", URL: url, Version: "1.27.5", Automatic: true}},
+			Rollouts:           []candorv1alpha1.Rollout{{Container: candorv1alpha1.AffectedContainer{Finding: "web-app"}, Tag: "1.27.5"}},
+		},
+	})
+
+	_, messages := s.run(t, "updates", "-A")
+	g.Expect(messages).To(ContainSubstring("Candor merged 1 pull request"))
+
+	for want, command := range map[string][]string{
+		`"merger": "Candor"`:                        {"updates", "-A", "-o=json"},
+		"Candor merged the pull request for 1.27.5": {"why", "web-app", "-n=team-a"},
+		fixingImage + "," + url + ",Candor":         {"export", "-A", "-o=csv"},
+		"1 row merged by Candor":                    {"export", "-A", "-o=html"},
+	} {
+		out, _ := s.run(t, command...)
+		g.Expect(out).To(ContainSubstring(want))
+	}
 }
 
 func TestAnOpenFindingDoesNotHideAFix(t *testing.T) {

@@ -49,6 +49,10 @@ have the same next step. Each row has one of these states:
 - Declined: a user closed or reverted the pull request, the workload was rolled
   back, or the policy ignores the image.
 
+If the policy has fixes.merge, the step says who merges the pull request. JSON
+has that in merger (Candor or Person), and the cause in mergeReason. A pull
+request that Candor merges is never ReadyToMerge.
+
 The output ends with the images that have fixed vulnerabilities in the last 24
 hours. JSON has all of them in completed.
 
@@ -185,7 +189,8 @@ func printCompleted(w io.Writer, completed []*triage.CompletedUpdate, now time.T
 		}
 		place := withCluster(u.Cluster, triage.FormatNames(u.Workloads))
 		image := imagename.DescribeBuild(u.FixedBy)
-		printIndented(w, 2, fmt.Sprintf("%s fixed %d %s in %s (%s).", image, u.Fixed, noun, place, triage.FormatAge(u.FixedTime, now)))
+		text := fmt.Sprintf("%s fixed %d %s in %s (%s). %s", image, u.Fixed, noun, place, triage.FormatAge(u.FixedTime, now), u.DescribeMergers())
+		printIndented(w, 2, strings.TrimSpace(text))
 	}
 }
 

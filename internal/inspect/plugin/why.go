@@ -37,7 +37,8 @@ first, up to 10 events, and the successor of a Replaced Finding.
 
 For an image, the last steps are its pull requests, their merges, and any failed
 rollout or revert, for as long as the ImageUpdate exists. If a better version is
-waiting, the last step has the cause, such as staging.
+waiting, the last step has the cause, such as staging. If the policy has
+fixes.merge, the last step also says who merges.
 
 A Finding that has ended starts with its outcome, and with the image that fixed
 it. If a workload also has open Findings, the ended ones are only named.

@@ -29,7 +29,7 @@ func TestWhyAndThePageShowThePullRequestAndItsFailure(t *testing.T) {
 	s.put(t, load.Updates, u)
 
 	table, _ := s.run(t, "why", f.Name, "-n=team-a")
-	g.Expect(table).To(match.Substrings("1.0.1 was merged. "+url, "The rollout of 1.0.1 failed"))
+	g.Expect(table).To(match.Substrings("a user or another tool merged the pull request for 1.0.1. "+url, "The rollout of 1.0.1 failed"))
 
 	data, _ := s.run(t, "why", f.Name, "-n=team-a", "-o=json")
 	g.Expect(data).To(ContainSubstring(`"url": "` + url))

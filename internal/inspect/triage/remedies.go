@@ -68,9 +68,15 @@ func (r *Remedies) CountSearching() int { return r.searching.Len() }
 
 // Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.
 func (r *Remedies) Rows(now time.Time) []*UpdateRow {
+	steps := map[[2]string]nextstep.Step{}
+	for _, u := range r.index {
+		steps[[2]string{u.Namespace, u.Resource.Name}] = u.Step
+	}
+	stepOf := func(u *candorv1alpha1.ImageUpdate) nextstep.Step { return steps[[2]string{u.Namespace, u.Name}] }
+
 	selected := r.findings.UnsortedList()
 	rows := slices.Concat(
-		listUpdates(copyUpdates(r.updates), selected, stepAt(now), now),
+		listUpdates(copyUpdates(r.updates), selected, stepOf, now),
 		listUpdates(copyUpdates(r.later), selected, nextstep.OfLaterRelease, now),
 	)
 	slices.SortStableFunc(rows, CompareUpdates)

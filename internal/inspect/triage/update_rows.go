@@ -128,13 +128,9 @@ func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha
 		witnesses = updates
 	}
 	traced := func(u *candorv1alpha1.ImageUpdate) nextstep.Step {
-		return nextstep.At(u, now).WithWitness(u, witnesses)
+		return nextstep.At(u, now).WithNeighbors(updates).WithWitness(u, witnesses)
 	}
 	return listUpdates(updates, selected, traced, now)
-}
-
-func stepAt(now time.Time) func(*candorv1alpha1.ImageUpdate) nextstep.Step {
-	return func(u *candorv1alpha1.ImageUpdate) nextstep.Step { return nextstep.At(u, now) }
 }
 
 func listUpdates(

@@ -57,6 +57,21 @@ func AddUpdates(problems []Problem, index nextstep.Index) {
 		p.Update = NewUpdate(u)
 		if u.DescribeObjection() == "" {
 			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(u.Candidate), imageupdate.DescribeEffect(u.Candidate))
+			p.Reason += describeMerger(u.Step)
 		}
+	}
+}
+
+// describeMerger returns the end of a Problem's reason. The step has the time and the cause.
+func describeMerger(step nextstep.Step) string {
+	switch {
+	case step.Merger == "", step.AwaitsRollout:
+		return ""
+	case step.Merger != candorv1alpha1.MergerCandor:
+		return "; a person must merge it"
+	case step.State == nextstep.Waiting:
+		return "; Candor merges it"
+	default:
+		return "; it needs a person before Candor merges it"
 	}
 }

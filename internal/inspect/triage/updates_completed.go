@@ -5,6 +5,7 @@ package triage
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
@@ -30,20 +32,22 @@ type CompletedUpdate struct {
 	FixedTime time.Time `json:"fixedTime"`
 	// Workloads is sorted, and holds NAMESPACE/KIND/NAME.
 	Workloads []string `json:"workloads"`
+	// Merges lists the pull requests that have deployed the image, as far as Candor has followed them.
+	Merges []FixingMerge `json:"merges,omitempty"`
 
 	Findings []*candorv1alpha1.Finding `json:"-"`
 }
 
 // ListCompletedUpdates returns one element for each image that has fixed vulnerabilities within completedPeriod, the latest first. It omits
 // IDs that are open again, and fixes that name no image. It reads the Findings, because an ImageUpdate does not record why it became
-// obsolete. The updates only exclude the workloads whose Pods fail.
+// obsolete. The updates only exclude the workloads whose Pods fail, and say who merged.
 func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*CompletedUpdate {
 	isRecent := func(d candorv1alpha1.EntryDates) bool {
 		return d.FixedBy != "" && now.Sub(d.ClosedTime.Time) <= completedPeriod
 	}
 	byImage := map[string]*CompletedUpdate{}
 	ids := map[string]sets.Set[string]{}
-	failing := FindFailedRollouts(updates)
+	failing, mergers := FindFailedRollouts(updates), NewMergers(updates)
 
 	for _, f := range selected {
 		if failing.Has(f) {
@@ -66,6 +70,9 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 			u := byImage[item.FixedBy]
 			u.Fixed = ids[item.FixedBy].Insert(history.Key(item.ID)).Len()
 			u.add(f, item.ClosedTime.UTC())
+			if merged := mergers.Find(f, item.FixedBy); merged.Merger != "" && !slices.Contains(u.Merges, merged) {
+				u.Merges = append(u.Merges, merged)
+			}
 		}
 	}
 	return slices.SortedFunc(maps.Values(byImage), CompareCompletedUpdates)
@@ -99,6 +106,19 @@ func (u *CompletedUpdate) add(f *candorv1alpha1.Finding, fixedTime time.Time) {
 	if len(u.Findings) == 0 || u.Findings[len(u.Findings)-1] != f {
 		u.Findings = append(u.Findings, f)
 		u.Workloads = AddName(u.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
+	}
+}
+
+// DescribeMergers returns a sentence if Candor has merged one of the pull requests itself.
+func (u *CompletedUpdate) DescribeMergers() string {
+	automatic := slices.DeleteFunc(slices.Clone(u.Merges), func(m FixingMerge) bool { return m.Merger != candorv1alpha1.MergerCandor })
+	switch {
+	case len(automatic) == 0:
+		return ""
+	case len(automatic) < len(u.Merges):
+		return fmt.Sprintf("Candor merged %d of the %d pull requests.", len(automatic), len(u.Merges))
+	default:
+		return "Candor merged " + findings.FormatCount(len(automatic), "pull request") + " for it."
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -34,7 +35,7 @@ type happening struct {
 // pullRequestRows has the name of the row for each state of a pull request, and its text, which takes the version.
 var pullRequestRows = map[candorv1alpha1.PullRequestState]struct{ name, format string }{
 	candorv1alpha1.PullRequestOpen:     {"Proposed", "A pull request proposed %s."},
-	candorv1alpha1.PullRequestMerged:   {"Merged", "Candor noticed that the pull request for %s was merged."}, // this can follow the deployment
+	candorv1alpha1.PullRequestMerged:   {"Merged", "Candor noticed that a user or another tool merged the pull request for %s."}, // perhaps after the deployment
 	candorv1alpha1.PullRequestReverted: {"Reverted", "A user reverted the pull request for %s."},
 	candorv1alpha1.PullRequestDeclined: {"Declined", "A user closed the pull request for %s."},
 	candorv1alpha1.PullRequestClosed:   {"Closed", "Candor closed the pull request for %s, because it was obsolete."},
@@ -44,9 +45,10 @@ var pullRequestRows = map[candorv1alpha1.PullRequestState]struct{ name, format s
 // ImageUpdate. updates can include those of other Findings.
 func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpdate, now time.Time) []UpdateStep {
 	var all []happening
+	automatic := listAutomaticMerges(updates)
 	for i := range updates {
 		if u := &updates[i]; isUpdateOf(u, f) {
-			all = slices.Concat(all, listPullRequests(u), listRollouts(u, f), listBadResults(u, updates))
+			all = slices.Concat(all, listPullRequests(u, automatic), listRollouts(u, f), listBadResults(u, updates))
 		}
 	}
 
@@ -68,7 +70,8 @@ func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUp
 	return steps
 }
 
-// FindUpdateWait returns the row for a better version of f's image that waits, as for staging or its minimum age.
+// FindUpdateWait returns the row for a better version of f's image that waits, as for staging or its minimum age. If the policy has
+// fixes.merge, an open pull request has such a row too, which says who merges it.
 func FindUpdateWait(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpdate, now time.Time) (_ UpdateStep, isWaiting bool) {
 	u := nextstep.NewIndex(updates, now).For(f)
 	if u == nil || EndingOf(f) != nil { // an ImageUpdate can still list a Finding that has just ended
@@ -76,11 +79,11 @@ func FindUpdateWait(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpd
 	}
 
 	// A merge and its rollout have their own rows.
-	if u.State != nextstep.Waiting || u.Candidate == nil || u.AwaitsRollout {
+	if (u.State != nextstep.Waiting && u.Merger == "") || u.Candidate == nil || u.AwaitsRollout {
 		return UpdateStep{}, false
 	}
 
-	return UpdateStep{WhyRow: WhyRow{"Waiting", yes, u.Summary + " " + u.Describe(now)}}, true
+	return UpdateStep{WhyRow: WhyRow{u.State.Label(), yes, u.Summary + " " + u.Describe(now)}}, true
 }
 
 // isUpdateOf also reads the rollouts, because the spec loses a container once that runs another image.
@@ -91,8 +94,9 @@ func isUpdateOf(u *candorv1alpha1.ImageUpdate, f *candorv1alpha1.Finding) bool {
 	return hasContainer && u.Namespace == f.Namespace
 }
 
-// listPullRequests returns u's history, and the states that it lacks, such as the declines that u has inherited.
-func listPullRequests(u *candorv1alpha1.ImageUpdate) []happening {
+// listPullRequests returns u's history, and the states that it lacks, such as the declines that u has inherited. automatic has the
+// addresses of Candor's own merges.
+func listPullRequests(u *candorv1alpha1.ImageUpdate, automatic sets.Set[string]) []happening {
 	events := slices.Clone(u.Status.PullRequestHistory)
 	addUndated := func(state candorv1alpha1.PullRequestState, url, version string) {
 		isSame := func(e candorv1alpha1.PullRequestEvent) bool { return e.State == state && e.URL == url }
@@ -113,7 +117,11 @@ func listPullRequests(u *candorv1alpha1.ImageUpdate) []happening {
 
 	var list []happening
 	for _, e := range events {
-		if row, isKnown := pullRequestRows[e.State]; isKnown {
+		row, isKnown := pullRequestRows[e.State]
+		if e.State == candorv1alpha1.PullRequestMerged && automatic.Has(e.URL) {
+			row.format = "Candor merged the pull request for %s."
+		}
+		if isKnown {
 			list = append(list, happening{e.Time.Time, row.name, fmt.Sprintf(row.format, e.Version), e.URL})
 		}
 	}

@@ -35,7 +35,7 @@ var csvHeader = [...]string{
 	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
 	"State at export", "Title at export", "Score at export", "Image at export", "Packages at export", "Fixed in at export",
 	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export", "Owner at export",
-	"Provider", "Other ID", "Fixed by",
+	"Provider", "Other ID", "Fixed by", "Pull request", "Merged by",
 }
 
 // csvRow holds the unescaped cells that describe an entry.
@@ -45,6 +45,7 @@ type csvRow struct {
 	advisoryCells
 	recordCells
 	atEnd, today stateCells
+	merge        triage.FixingMerge
 }
 
 type advisoryCells struct{ advisory, title, score string }
@@ -70,7 +71,7 @@ func (r *csvRow) cells(file fileCells) [len(csvHeader)]string {
 		r.atEnd.expirations, r.finding, file.start, file.end, file.missing, r.advisory, r.notScanned,
 		string(r.today.state), r.title, r.score, r.today.image, r.today.packages, r.today.fixedIn,
 		r.today.rules, r.today.reasons, r.today.expirations, file.coverage, r.owner,
-		r.provider, r.otherID, r.fixedBy,
+		r.provider, r.otherID, r.fixedBy, r.merge.PullRequest, string(r.merge.Merger),
 	}
 }
 
@@ -117,7 +118,7 @@ func (e *Export) csvRows() iter.Seq[*csvRow] {
 				row.finding, row.provider, row.owner = f.Name, f.Spec.Source.Provider, f.Owner()
 			}
 			if d.Record != last {
-				last, row.recordCells = d.Record, describeRecord(d.Record)
+				last, row.recordCells, row.merge = d.Record, describeRecord(d.Record), e.findMerge(d.Record)
 			}
 
 			var isKnown bool

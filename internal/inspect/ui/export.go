@@ -102,6 +102,14 @@ func (e *Export) listDetails() []*triage.Detail {
 	return details
 }
 
+// findMerge returns the zero value unless r is fixed, and an ImageUpdate still records the merge.
+func (e *Export) findMerge(r *triage.Record) triage.FixingMerge {
+	if !r.IsFixed() {
+		return triage.FixingMerge{}
+	}
+	return e.view.indexOf(r).mergers.Find(r.Finding, r.FixedBy)
+}
+
 // notInFileName matches the characters that some file systems or browsers do not accept.
 var notInFileName = regexp.MustCompile(`[^A-Za-z0-9._-]+`)
 
@@ -216,6 +224,9 @@ func (e *Export) describeScope() {
 	if names := v.nameFindings(wasRemoved); len(names) > 0 {
 		e.Notes = append(e.Notes, fmt.Sprintf("The removal of the Stale entries in Finding %s is unconfirmed, and counts as no fix, "+
 			"because the scanner lists nothing for the new image's system packages.", triage.FormatNames(names)))
+	}
+	if slices.ContainsFunc(v.indexes, func(x *index) bool { return len(x.Updates) > 0 }) {
+		e.Notes = append(e.Notes, "A fix's pull request and its merger are known only while the ImageUpdate exists, which is for at least a day after the fix.")
 	}
 	e.Notes = append(e.Notes,
 		"Findings that have been stale for the whole retention period can be missing.",

@@ -71,7 +71,7 @@ func TestPagesAndExportsFilterByOwner(t *testing.T) {
 	var table, report strings.Builder
 	g.Expect(e.WriteCSV(&table)).To(Succeed())
 	g.Expect(e.WriteHTML(&report)).To(Succeed())
-	g.Expect(table.String()).To(HaveSuffix(",web,trivy,,\r\n"))
+	g.Expect(table.String()).To(HaveSuffix(",web,trivy,,,,\r\n"))
 	g.Expect([]string{table.String(), report.String()}).To(HaveEach(
 		And(ContainSubstring("CVE-blog"), ContainSubstring("Only one owner"), Not(MatchRegexp("CVE-(shop|lab)")))))
 }
@@ -81,7 +81,7 @@ func TestThePageOfAVulnerabilityNamesTheOwnersAndOffersItsRows(t *testing.T) {
 	g.Expect(serve(pages, "vulnerability?id=CVE-late", now)).To(And(
 		ContainSubstring(`owner=payments">payments</a> <b>1</b>`), ContainSubstring(`href="./vulnerabilities.csv?id=CVE-late"`)))
 	g.Expect(serve(pages, "vulnerability?id=CVE-late&q=blog", now)).To(ContainSubstring("No container matches"))
-	g.Expect(serve(pages, "vulnerabilities.csv?id=CVE-late", now)).To(And(HaveSuffix(",payments,trivy,,\r\n"), Not(ContainSubstring("CVE-shop"))))
+	g.Expect(serve(pages, "vulnerabilities.csv?id=CVE-late", now)).To(And(HaveSuffix(",payments,trivy,,,,\r\n"), Not(ContainSubstring("CVE-shop"))))
 }
 
 func TestADownloadCoversTheChosenPeriod(t *testing.T) {

@@ -108,7 +108,9 @@ type entryGroup struct {
 	// Title is set for an ID that is no vulnerability, if all rows agree on it.
 	Title string
 	// Rows counts the rows, and Late those that were overdue at the end of the period or when they were closed.
-	Rows, Late                 int
+	Rows, Late int
+	// Automatic counts the rows whose fix Candor has merged itself.
+	Automatic                  int
 	FirstSeen, Due, Closed     dateRange
 	Workloads, Packages, Rules []string
 }
@@ -162,6 +164,9 @@ func (e *Export) listEntries(details []*triage.Detail) []entryList {
 				groups[key], list.Groups = g, append(list.Groups, g)
 			}
 			g.add(d, workload, e.End)
+			if e.findMerge(d.Record).Merger == candorv1alpha1.MergerCandor {
+				g.Automatic++
+			}
 			list.Rows++
 		}
 	}
