@@ -196,6 +196,12 @@ func simulate(t *testing.T, c *company) {
 	g.Expect(routine).To(BeNumerically(">", 10))
 	g.Expect(fixed).To(Equal(routine), "the routine fixes of the later releases")
 
+	for _, p := range c.open {
+		if c.now-p.opened > 2*week {
+			m.fail(p, "neither Candor nor a person has merged or closed it for two weeks")
+		}
+	}
+
 	g.Expect(m.recorded).To(Equal(m.byCandor), "the history's automatic merges")
 	m.checkReverts()
 	m.report(g)
