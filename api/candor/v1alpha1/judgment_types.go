@@ -111,6 +111,10 @@ type Readiness struct {
 	// +optional
 	StagingCheckTime metav1.Time `json:"stagingCheckTime,omitzero"`
 
+	// troubleInStaging is true if those Pods have crashed with the version, or do not work with it. Candor then does not merge.
+	// +optional
+	TroubleInStaging bool `json:"troubleInStaging,omitempty"`
+
 	// message is the cause if the latest check has failed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

@@ -65,7 +65,7 @@ const (
 	MergeUnverified MergeReason = "Unverified"
 	// MergeOtherEnvironments means that the change can reach another namespace.
 	MergeOtherEnvironments MergeReason = "OtherEnvironments"
-	// MergeOtherClusters means that the change in a staging cluster can reach another cluster.
+	// MergeOtherClusters means that the change can reach another cluster.
 	MergeOtherClusters MergeReason = "OtherClusters"
 	// MergeBeyondScope means that the update is larger than fixes.merge.scope.
 	MergeBeyondScope MergeReason = "BeyondScope"
@@ -83,6 +83,10 @@ const (
 	MergeNoProbe MergeReason = "NoProbe"
 	// MergeVolumeClaim means that a workload outside staging has a volume claim.
 	MergeVolumeClaim MergeReason = "VolumeClaim"
+	// MergeUnfollowed means that a workload outside staging gets a new image, but has no ImageUpdate that would follow its rollout.
+	MergeUnfollowed MergeReason = "Unfollowed"
+	// MergeAlreadyFailing means that a workload fails with its running version.
+	MergeAlreadyFailing MergeReason = "AlreadyFailing"
 	// MergeRefused means that the Git server does not let Candor merge.
 	MergeRefused MergeReason = "Refused"
 	// MergeChecksUnknown means that Candor cannot read the checks, or that they have not ended within a day.
@@ -126,9 +130,9 @@ type MergePlan struct {
 	Merger Merger `json:"merger,omitempty"`
 
 	// reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
-	// OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Refused,
-	// ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server, Schedule, Previous,
-	// Canary, Confirming or Due.
+	// OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
+	// AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server,
+	// Schedule, Previous, Canary, Confirming or Due.
 	// +required
 	Reason MergeReason `json:"reason,omitempty"`
 
@@ -153,12 +157,15 @@ const (
 	RiskUnverified EditRisk = "Unverified"
 	// RiskOtherNamespaces means that the edit changes the images of another namespace too.
 	RiskOtherNamespaces EditRisk = "OtherNamespaces"
-	// RiskOtherClusters means that neither the edited file nor its branch is named after the staging cluster.
+	// RiskOtherClusters means that neither the edited file nor its branch is named after the cluster, although fixes.after shows
+	// that there are several.
 	RiskOtherClusters EditRisk = "OtherClusters"
 	// RiskVolumeClaim means that a workload that gets a new image has a volume claim.
 	RiskVolumeClaim EditRisk = "VolumeClaim"
 	// RiskNoProbe means that a workload that gets a new image is no CronJob, and shows no readiness probe.
 	RiskNoProbe EditRisk = "NoProbe"
+	// RiskUnfollowed means that a workload that gets a new image has no ImageUpdate, so that its failure would raise no alarm.
+	RiskUnfollowed EditRisk = "Unfollowed"
 	// RiskNone means that the renderings show none of these.
 	RiskNone EditRisk = "None"
 )

@@ -2410,6 +2410,7 @@ func (in *PullRequestChecks) DeepCopyInto(out *PullRequestChecks) {
 	*out = *in
 	in.WatchEndTime.DeepCopyInto(&out.WatchEndTime)
 	in.StartTime.DeepCopyInto(&out.StartTime)
+	in.PendingTime.DeepCopyInto(&out.PendingTime)
 	in.UpdateTime.DeepCopyInto(&out.UpdateTime)
 	in.HoldTime.DeepCopyInto(&out.HoldTime)
 }

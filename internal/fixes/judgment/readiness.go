@@ -79,12 +79,10 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 	next := &candorv1alpha1.Readiness{CheckTime: metav1.NewTime(checked), CandidateHash: hashCandidate(c)}
 	scanEnd := c.ScanTime.Add(ScanLifetime)
 	if check.HasReadStaging {
-		next.StagingCheckTime = metav1.NewTime(now)
+		next.StagingCheckTime, next.TroubleInStaging = metav1.NewTime(now), check.HasTroubleInStaging
 	}
 
 	switch {
-	case check.HasTroubleInStaging:
-		next.Message = "Staging has Pods that do not work with this version."
 	case check.HasMoved:
 		next.Message = "A tag no longer refers to the scanned image."
 	case isContradicted(u, c):

@@ -18,9 +18,16 @@ func listChangedWorkloads(before, after root) []Workload {
 
 	var changed []Workload
 	for _, o := range after.Objects {
-		if images := listRunImages(o); len(images) > 0 && !slices.Equal(images, previous[o.Key()]) {
-			changed = append(changed, Workload{Kind: o.Kind, Namespace: o.Namespace, HasProbe: o.HasProbe, HasClaim: o.HasClaim})
+		images := listRunImages(o)
+		added := slices.DeleteFunc(slices.Clone(images), func(image render.Image) bool { return slices.Contains(previous[o.Key()], image) })
+		if len(added) == 0 {
+			continue
 		}
+
+		// The first container is the application by convention. Its probe also holds back a Pod whose sidecar crashes, but not the reverse.
+		lacksProbe := func(image render.Image) bool { return !slices.Contains(o.Probed, image.Container) }
+		hasProbe := !lacksProbe(images[0]) || !slices.ContainsFunc(added, lacksProbe)
+		changed = append(changed, Workload{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, HasProbe: hasProbe, HasClaim: o.HasClaim})
 	}
 	return changed
 }
@@ -32,6 +39,6 @@ func listRunImages(o render.Object) []render.Image {
 // Workload is a resource that an edit gives another image. It can be a custom resource from which an operator creates Pods.
 type Workload struct {
 	// Namespace is empty if the manifests leave it to the deployer.
-	Kind, Namespace    string
-	HasProbe, HasClaim bool
+	Kind, Namespace, Name string
+	HasProbe, HasClaim    bool
 }

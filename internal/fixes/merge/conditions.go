@@ -22,8 +22,8 @@ const (
 	checksStartTime = time.Hour
 	// checksSettleTime lets the slower checks appear after a quick one has passed.
 	checksSettleTime = 2 * time.Minute
-	// patience is how long Candor waits for a check or a deployment before it leaves the merge to a person.
-	patience = 24 * time.Hour
+	// Patience is how long Candor waits for a check or a deployment before it leaves the merge to a person.
+	Patience = 24 * time.Hour
 	// ConfirmationLifetime is how long a reading of staging's Pods supports a merge.
 	ConfirmationLifetime = 2 * time.Minute
 )
@@ -86,7 +86,7 @@ var handOvers = []condition{
 	},
 	{
 		reason:  candorv1alpha1.MergeOtherClusters,
-		clause:  "neither the file's path nor its branch contains the staging cluster's name, so another cluster may deploy it too",
+		clause:  "neither the file's path nor its branch contains the cluster's name, so another cluster may deploy it too",
 		isUnmet: hasRisk(candorv1alpha1.RiskOtherClusters),
 	},
 	{
@@ -123,11 +123,20 @@ var handOvers = []condition{
 	{
 		reason: candorv1alpha1.MergeNoProbe, skipsStaging: true,
 		clause:  "a workload's manifest has no readiness probe, so a bad version would replace all its Pods",
+		isUnmet: hasRisk(candorv1alpha1.RiskNoProbe),
+	},
+	{
+		reason: candorv1alpha1.MergeUnfollowed, skipsStaging: true,
+		clause:  "a workload without Findings changes too, and its failure would raise no alarm",
 		isUnmet: func(s *subject) bool { return s.record.Risk != candorv1alpha1.RiskNone },
 	},
 	{
+		reason: candorv1alpha1.MergeAlreadyFailing, clause: "a workload fails already, and so cannot show whether the version works",
+		isUnmet: func(s *subject) bool { return len(s.Update.Status.FailingWorkloads) > 0 },
+	},
+	{
 		reason: candorv1alpha1.MergeRefused, clause: "the Git server does not let Candor merge it",
-		isUnmet: hasHold(candorv1alpha1.HoldQueue, candorv1alpha1.HoldPermission, candorv1alpha1.HoldRefused),
+		isUnmet: (*subject).isRefused,
 	},
 	{
 		reason: candorv1alpha1.MergeChecksUnknown, clause: "Candor cannot read its checks, or they have not ended within a day",
@@ -152,14 +161,13 @@ var waits = []condition{
 		isUnmet: func(s *subject) bool { return s.IsAudit },
 	},
 	{
-		// A workload that fails already cannot show whether the version works.
-		reason: candorv1alpha1.MergePaused, clause: "once its workloads work, and the namespace has no failed or blocked update",
-		isUnmet: func(s *subject) bool { return len(s.Update.Status.FailingWorkloads) > 0 || hasInNamespace(broken)(s) },
+		reason: candorv1alpha1.MergePaused, clause: "once the namespace has no failed or blocked update",
+		isUnmet: hasInNamespace(broken),
 	},
 	{
 		reason: candorv1alpha1.MergeChecks, clause: "once its checks have passed, or after an hour without checks",
 		isUnmet: func(s *subject) bool {
-			return s.checks.StartTime.IsZero() || s.checks.Failed != "" || s.checks.Pending || s.Now.Before(s.checksTime())
+			return s.checks.StartTime.IsZero() || s.checks.Failed != "" || !s.checks.PendingTime.IsZero() || s.Now.Before(s.checksTime())
 		},
 	},
 	{
@@ -247,15 +255,15 @@ func (s *subject) isReady() bool {
 }
 
 func (s *subject) hasUnknownChecks() bool {
-	// A failed check can run again days after the commit has appeared, and stays failed until that run ends.
-	isStuck := s.checks.Pending && s.checks.Failed == "" && s.Now.Sub(s.checks.StartTime.Time) >= patience
-	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && !s.checks.HoldTime.IsZero() && s.Now.Sub(s.checks.HoldTime.Time) >= patience
-	return isStuck || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
+	isOverdue := func(since metav1.Time) bool { return !since.IsZero() && s.Now.Sub(since.Time) >= Patience }
+	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && isOverdue(s.checks.HoldTime)
+
+	return isOverdue(s.checks.PendingTime) || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
 }
 
 // checksTime returns the time by which all checks of the commit have appeared.
 func (s *subject) checksTime() time.Time {
-	if s.checks.Passed || s.checks.Pending {
+	if s.checks.Passed || !s.checks.PendingTime.IsZero() {
 		return s.checks.StartTime.Add(checksSettleTime)
 	}
 	return s.checks.StartTime.Add(checksStartTime)
@@ -272,8 +280,7 @@ func (s *subject) findEarliestTime() metav1.Time {
 
 // NeedsConfirmation reports whether u's merge awaits a reading of staging's Pods and of the tag.
 func NeedsConfirmation(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
-	readiness := ptr.Deref(u.Status.Readiness, candorv1alpha1.Readiness{})
-	return recordOf(u).MergePlan.HasReason(candorv1alpha1.MergeConfirming) && !isConfirmed(&readiness, now)
+	return recordOf(u).MergePlan.HasReason(candorv1alpha1.MergeConfirming) && !isConfirmed(readinessOf(u), now)
 }
 
 func isConfirmed(readiness *candorv1alpha1.Readiness, now time.Time) bool {

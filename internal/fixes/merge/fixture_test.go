@@ -224,7 +224,7 @@ func inStaging(f *fixture) {
 }
 
 func inStagingCluster(name, file string) change {
-	return all(inStaging, func(f *fixture) { f.Settings.StagingCluster, f.edit.Places[0].File = name, file })
+	return all(inStaging, func(f *fixture) { f.Settings.Cluster, f.edit.Places[0].File = name, file })
 }
 
 func stagingIs(state candorv1alpha1.StagingState) change {

@@ -44,6 +44,10 @@ func recordOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.PullRequestStatus {
 	return cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{})
 }
 
+func readinessOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Readiness {
+	return cmp.Or(u.Status.Readiness, &candorv1alpha1.Readiness{})
+}
+
 // findLatestMerge ignores a merge that was reverted.
 func findLatestMerge(u *candorv1alpha1.ImageUpdate) (candorv1alpha1.PullRequestEvent, bool) {
 	for _, event := range slices.Backward(u.Status.PullRequestHistory) {
@@ -59,33 +63,38 @@ func progressOf(u *candorv1alpha1.ImageUpdate, now time.Time) progress {
 	request := recordOf(u).AutomaticMerge
 
 	switch problem := rollout.FindProblem(u); {
-	case problem != nil && (rollout.IsAlarm(problem) || merged.Automatic):
+	case problem != nil && (rollout.IsAlarm(problem) || FindMerge(u, problem) != nil || merged.Automatic):
 		return broken
 	case request != nil && !request.Confirmed:
+		return underWay
+	case problem == nil && isStarting(u, now): // the other images of a release have no merge of their own
 		return underWay
 	case !isMerged, problem != nil:
 		return settled
 	}
 
 	rollouts := slices.DeleteFunc(slices.Clone(u.Status.Rollouts), func(r candorv1alpha1.Rollout) bool { return r.Version() != merged.Version })
-	isStarting := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool {
-		limit := idleTime
-		if !r.ContainerStartTime.IsZero() { // a DaemonSet can take hours to replace its Pods
-			limit = patience
-		}
-		return r.State == candorv1alpha1.RolloutStarting && r.EndTime.IsZero() && now.Sub(r.StartTime.Time) < limit
-	})
 	hasGoneBack := slices.ContainsFunc(rollouts, func(r candorv1alpha1.Rollout) bool { return !r.EndTime.IsZero() })
 	isUndeployed := rollout.AwaitsDeployment(u, merged.Version) && !hasGoneBack
 
 	switch age := now.Sub(merged.Time.Time); {
-	case isStarting, len(rollouts) == 0 && age < sightTime, isUndeployed && age < patience:
+	case len(rollouts) == 0 && age < sightTime, isUndeployed && age < Patience:
 		return underWay
 	case isUndeployed && merged.Automatic:
 		return stalled
 	default:
 		return settled
 	}
+}
+
+func isStarting(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	return slices.ContainsFunc(u.Status.Rollouts, func(r candorv1alpha1.Rollout) bool {
+		limit := idleTime
+		if !r.ContainerStartTime.IsZero() { // a DaemonSet can take hours to replace its Pods
+			limit = Patience
+		}
+		return r.State == candorv1alpha1.RolloutStarting && r.EndTime.IsZero() && now.Sub(r.StartTime.Time) < limit
+	})
 }
 
 // hasInNamespace includes the Update itself, whose previous version can have failed.
@@ -110,7 +119,7 @@ func (s *subject) yieldsTo(other *candorv1alpha1.ImageUpdate) bool {
 	return isNext(other) && !hasTurn
 }
 
-// awaitsCanary also waits for a canary that is down with the release, even if nothing shows that the release is the cause.
+// awaitsCanary also waits a day for a canary that is down with the release, even if nothing shows that the release is the cause.
 func (s *subject) awaitsCanary() bool {
 	digests := rollout.ListDigests(s.Update, s.candidate)
 
@@ -122,7 +131,7 @@ func (s *subject) awaitsCanary() bool {
 
 		isRollingOut := progressOf(other, s.Now) == underWay && obstacle.Of(other) == nil
 		alarm := rollout.FindAlarm(other)
-		isDown := alarm != nil && slices.Contains(digests, alarm.Digest)
+		isDown := alarm != nil && slices.Contains(digests, alarm.Digest) && s.Now.Sub(alarm.StartTime.Time) < Patience
 		return isRollingOut || isDown || s.yieldsTo(other)
 	})
 }
@@ -133,7 +142,7 @@ func hasRollout(u *candorv1alpha1.ImageUpdate, digests []string, matches func(ca
 
 // hasFailedBefore outlasts a recovery, which ends the objection for people. A version that crashes every other day passes a day's trial.
 func (s *subject) hasFailedBefore() bool {
-	if ptr.Deref(s.candidate.StagingResult, candorv1alpha1.StagingResult{}).Trial.Interrupted {
+	if ptr.Deref(s.candidate.StagingResult, candorv1alpha1.StagingResult{}).Trial.Interrupted || readinessOf(s.Update).TroubleInStaging {
 		return true
 	}
 
@@ -158,6 +167,21 @@ func (s *subject) reachesOthers() bool {
 	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
 		hasSameValue := recordOf(other).PlaceHash == s.record.PlaceHash && len(other.Spec.Containers) > 0
 		return hasSameValue && other.Namespace != s.Update.Namespace
+	})
+}
+
+// isRefused takes the result of a neighbor until the pull request has its own, because the limits must count one that a person merges.
+func (s *subject) isRefused() bool {
+	barsAll := func(hold candorv1alpha1.MergeHold) bool {
+		return hold == candorv1alpha1.HoldQueue || hold == candorv1alpha1.HoldPermission
+	}
+	if s.checks.Hold != "" {
+		return barsAll(s.checks.Hold) || s.checks.Hold == candorv1alpha1.HoldRefused
+	}
+
+	return slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
+		r := recordOf(other)
+		return r.RepositoryHash == s.record.RepositoryHash && r.Checks != nil && barsAll(r.Checks.Hold) && s.LearnsFrom(other.Namespace)
 	})
 }
 

@@ -18,16 +18,16 @@ func FindMerge(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) *candor
 	return nil
 }
 
-// FindHolder returns the other ImageUpdate of the release that has merged the version with which u has failed, or nil. One pull request
-// changes all images of a release, and any of them can fail.
+// FindHolder returns the other ImageUpdate of the release that has merged the version with which u has failed or is blocked, or nil. One
+// pull request changes all images of a release, and any of them can fail.
 func FindHolder(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
-	alarm := rollout.FindAlarm(u)
-	if alarm == nil || FindMerge(u, alarm) != nil {
+	problem := rollout.FindProblem(u)
+	if problem == nil || FindMerge(u, problem) != nil {
 		return nil
 	}
 
 	for _, other := range others {
-		if m := FindMerge(other, alarm); m != nil && isSameOrigin(u, other) && slices.Contains(m.Digests, alarm.Digest) {
+		if m := FindMerge(other, problem); m != nil && isSameOrigin(u, other) && slices.Contains(m.Digests, problem.Digest) {
 			return other
 		}
 	}

@@ -40,15 +40,27 @@ func RiskOf(f Facts, e Edit) candorv1alpha1.EditRisk {
 	case isDeployedTwice(f) && hasFile(func(file string) bool { return isInOrigin(f.Update, file) && !slices.Contains(e.ValuesFiles, file) }):
 		return candorv1alpha1.RiskOtherNamespaces
 	// Clusters often share a directory, such as that of their add-ons, and no cluster sees what another one deploys.
-	case f.Settings.StagingCluster != "" && hasFile(func(file string) bool { return !hasName(e.Base+" "+file, f.Settings.StagingCluster) }):
+	case f.Settings.Cluster != "" && hasFile(func(file string) bool { return !hasName(e.Base+" "+file, f.Settings.Cluster) }):
 		return candorv1alpha1.RiskOtherClusters
 	case hasWorkload(func(w manifest.Workload) bool { return w.HasClaim }):
 		return candorv1alpha1.RiskVolumeClaim
 	case len(e.Workloads) == 0, hasWorkload(func(w manifest.Workload) bool { return !w.HasProbe && w.Kind != "CronJob" }):
 		return candorv1alpha1.RiskNoProbe
+	case len(e.Workloads) > 1 && hasWorkload(func(w manifest.Workload) bool { return !isFollowed(f, w) }):
+		return candorv1alpha1.RiskUnfollowed
 	default:
 		return candorv1alpha1.RiskNone
 	}
+}
+
+// isFollowed reports whether an ImageUpdate would record a workload's rollout.
+func isFollowed(f Facts, w manifest.Workload) bool {
+	follows := func(u *candorv1alpha1.ImageUpdate) bool {
+		return u.Namespace == f.Update.Namespace && slices.ContainsFunc(u.Spec.Containers, func(c candorv1alpha1.AffectedContainer) bool {
+			return c.Kind == w.Kind && c.Name == w.Name
+		})
+	}
+	return follows(f.Update) || slices.ContainsFunc(f.Others, follows)
 }
 
 var separators = regexp.MustCompile(`[^\pL\d]+`)

@@ -19,8 +19,8 @@ import (
 type Settings struct {
 	Policy                *candorv1alpha1.MergePolicy
 	IsSelected, IsStaging bool
-	// StagingCluster is the name of this cluster if fixes.after lists it, and otherwise empty.
-	StagingCluster string
+	// Cluster is the name of this cluster if fixes.after shows that there are several, and otherwise empty.
+	Cluster string
 }
 
 // SettingsFor returns nil if the policy lacks fixes.merge. cluster can be empty.
@@ -30,8 +30,8 @@ func SettingsFor(fixes *imageupdate.Settings, cluster string, namespace labels.S
 	}
 
 	s := &Settings{Policy: fixes.Merge, IsSelected: Selects(fixes, namespace), IsStaging: staging.Includes(fixes.After, cluster, namespace)}
-	if staging.ListsCluster(fixes.After, cluster) {
-		s.StagingCluster = cluster
+	if len(fixes.After.Clusters) > 0 {
+		s.Cluster = cluster
 	}
 	return s
 }

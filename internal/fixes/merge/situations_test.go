@@ -49,7 +49,7 @@ func handsOver(reason candorv1alpha1.MergeReason) candorv1alpha1.MergePlan {
 }
 
 var (
-	server   = manifest.Workload{Kind: "Deployment", HasProbe: true}
+	server   = manifest.Workload{Kind: "Deployment", Name: "web", HasProbe: true}
 	worker   = manifest.Workload{Kind: "Deployment"}
 	database = manifest.Workload{Kind: "StatefulSet", HasProbe: true, HasClaim: true}
 )
@@ -140,7 +140,7 @@ var aboutServers = []situation{
 	{"Renovate 2201: CI has not started", checksAre(5*time.Minute, checks{}), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-05T10:55:00Z")},
 	{"Renovate 46236: the pipeline is that of the previous commit", func(f *fixture) { f.checks().Commit = "previous" }, waitsFor(candorv1alpha1.MergeChecks)},
 	{"Gitea 39214: the check fails after a rebase", checksAre(2*time.Hour, checks{Failed: "test"}), waitsFor(candorv1alpha1.MergeChecks)},
-	{"automerge-action 90: an optional check still runs", checksAre(2*time.Hour, checks{Passed: true, Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
+	{"automerge-action 90: an optional check still runs", checksAre(2*time.Hour, checks{Passed: true, PendingTime: ago(time.Hour)}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"Renovate 27633: no rule requires the failed check", checksAre(2*time.Hour, checks{Passed: true, Failed: "lint"}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"GitLab 593465: the branch has a merge train", hold(candorv1alpha1.HoldQueue), handsOver(candorv1alpha1.MergeRefused)},
 	{"Kargo 5761: a parallel merge has moved the base branch", hold(candorv1alpha1.HoldPending), waitsFor(candorv1alpha1.MergeServer)},
@@ -150,9 +150,10 @@ var aboutServers = []situation{
 
 	{"the repository has no CI", checksAre(time.Hour, checks{}), mergesNow},
 	{"a quick check has passed before the others appear", checksAre(time.Minute, checks{Passed: true}), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-05T10:01:00Z")},
-	{"the first check runs", checksAre(5*time.Minute, checks{Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
-	{"a check has waited for a runner for a day", checksAre(day, checks{Pending: true}), handsOver(candorv1alpha1.MergeChecksUnknown)},
-	{"a failed check runs again after the weekend", checksAre(4*day, checks{Failed: "test", Pending: true}), waitsFor(candorv1alpha1.MergeChecks)},
+	{"the first check runs", checksAre(5*time.Minute, checks{PendingTime: ago(time.Minute)}), waitsFor(candorv1alpha1.MergeChecks)},
+	{"a check has waited for a runner for a day", checksAre(day, checks{PendingTime: ago(day)}), handsOver(candorv1alpha1.MergeChecksUnknown)},
+	{"a failed check runs again after the weekend", checksAre(4*day, checks{Failed: "test", PendingTime: ago(time.Minute)}), waitsFor(candorv1alpha1.MergeChecks)},
+	{"an approval starts a check after the weekend", checksAre(4*day, checks{Passed: true, PendingTime: ago(time.Minute)}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"a required check has not reported for an hour", pendingFor(time.Hour), waitsFor(candorv1alpha1.MergeServer)},
 	{"a required check has not reported for a day", pendingFor(day), handsOver(candorv1alpha1.MergeChecksUnknown)},
 	{"the rules have been met since before the weekend", all(pendingFor(4*day), hold(candorv1alpha1.HoldNone)), mergesNow},
@@ -193,7 +194,10 @@ var aboutFiles = []situation{
 	{"a worker in production has no probe", workloads(worker), handsOver(candorv1alpha1.MergeNoProbe)},
 	{"a CronJob in production", workloads(manifest.Workload{Kind: "CronJob"}), mergesNow},
 	{"a CronJob in production has a claim", workloads(manifest.Workload{Kind: "CronJob", HasClaim: true}), handsOver(candorv1alpha1.MergeVolumeClaim)},
-	{"the workload is down before the merge", func(f *fixture) { f.Update.Status.FailingWorkloads = []string{"Deployment/web"} }, waitsFor(candorv1alpha1.MergePaused)},
+	{"the workload is down before the merge", func(f *fixture) { f.Update.Status.FailingWorkloads = []string{"Deployment/web"} }, handsOver(candorv1alpha1.MergeAlreadyFailing)},
+	{"a chart also changes a workload without Findings", workloads(
+		manifest.Workload{Kind: "Deployment", Name: "web", HasProbe: true}, manifest.Workload{Kind: "Deployment", Name: "worker", HasProbe: true},
+	), handsOver(candorv1alpha1.MergeUnfollowed)},
 }
 
 func sharesValue(u *candorv1alpha1.ImageUpdate) { u.Status.PullRequest.PlaceHash = production + "/web" }
@@ -217,7 +221,7 @@ var aboutStaging = []situation{
 	{"staging's Pods were not read with the tag", func(f *fixture) { f.tagCheck.HasReadStaging = false }, waitsFor(candorv1alpha1.MergeConfirming)},
 	{"staging's Pods were read five minutes ago", func(f *fixture) { f.checkTime = tuesday.Add(-5 * time.Minute) }, waitsFor(candorv1alpha1.MergeConfirming)},
 	{"a fast clock has dated that reading", func(f *fixture) { f.checkTime = tuesday.Add(5 * time.Minute) }, waitsFor(candorv1alpha1.MergeConfirming)},
-	{"staging's Pods crash at the last look", func(f *fixture) { f.tagCheck.HasTroubleInStaging = true }, waitsFor(candorv1alpha1.MergeNotReady)},
+	{"staging's Pods crash at the last look", func(f *fixture) { f.tagCheck.HasTroubleInStaging = true }, handsOver(candorv1alpha1.MergeFailedBefore)},
 
 	{"another cluster runs the version", otherCluster(fixed, candorv1alpha1.StagingRunning, false), mergesNow},
 	{"another cluster has failed with the version", resultElsewhere(candorv1alpha1.RolloutFailed), handsOver(candorv1alpha1.MergeNeedsReview)},
@@ -335,7 +339,8 @@ func TestThePlanIsThatOfACarefulPerson(t *testing.T) {
 
 func TestStagingSkipsOnlyTheConditionsThatProtectProduction(t *testing.T) {
 	skipped := []candorv1alpha1.MergeReason{
-		candorv1alpha1.MergeUnproven, candorv1alpha1.MergeVolumeClaim, candorv1alpha1.MergeNoProbe, candorv1alpha1.MergeCanary, candorv1alpha1.MergeConfirming,
+		candorv1alpha1.MergeUnproven, candorv1alpha1.MergeVolumeClaim, candorv1alpha1.MergeNoProbe, candorv1alpha1.MergeUnfollowed,
+		candorv1alpha1.MergeCanary, candorv1alpha1.MergeConfirming,
 	}
 
 	for _, s := range situations {

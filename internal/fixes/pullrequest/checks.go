@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -68,7 +69,7 @@ func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
 	r, last := f.Record, f.Record.Checks
 	r.Checks = &candorv1alpha1.PullRequestChecks{
 		Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed),
-		Pending: checks.IsPending, Passed: checks.HasPassed, StartTime: metav1.NewTime(f.Now).Rfc3339Copy(),
+		Passed: checks.HasPassed, StartTime: metav1.NewTime(f.Now).Rfc3339Copy(),
 	}
 	if last != nil { // a request for changes outlasts a commit
 		r.Checks.ChangesRequested, r.Checks.UpdateTime = last.ChangesRequested, last.UpdateTime
@@ -76,14 +77,19 @@ func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
 	if last != nil && last.Commit == r.Checks.Commit {
 		r.Checks.StartTime = cmp.Or(last.StartTime, r.Checks.StartTime)
 		r.Checks.Hold, r.Checks.HoldTime, r.Checks.HoldMessage = last.Hold, last.HoldTime, last.HoldMessage
+		r.Checks.MergeAttempts, r.Checks.PendingTime = last.MergeAttempts, last.PendingTime
+	}
+	if r.Checks.PendingTime = cmp.Or(r.Checks.PendingTime, metav1.NewTime(f.Now).Rfc3339Copy()); !checks.IsPending {
+		r.Checks.PendingTime = metav1.Time{}
 	}
 
 	if last != nil && last.Commit == r.Checks.Commit && checks.IsPending { // a new run hides the failure before it has a result
 		r.Checks.Failed = cmp.Or(r.Checks.Failed, last.Failed)
 	}
-	mayGetConflict := f.isExternal() && !f.Base.IsIdle // GitHub looks for one only after a request for the pull request
+	mayGetConflict := f.isExternal() && !f.Base.IsIdle                                      // GitHub looks for one only after a request for the pull request
+	mayEndSoon := checks.IsPending && f.Now.Sub(r.Checks.PendingTime.Time) < merge.Patience // a manual job can wait for ever
 	switch {
-	case last == nil, last.Commit != r.Checks.Commit, checks.IsPending, mayGetConflict:
+	case last == nil, last.Commit != r.Checks.Commit, mayEndSoon, mayGetConflict:
 		r.Checks.WatchEndTime = metav1.NewTime(f.Now.Add(watchTime))
 	case f.Now.Before(last.WatchEndTime.Time):
 		r.Checks.WatchEndTime = last.WatchEndTime

@@ -30,6 +30,9 @@ const (
 	maxHoldMessage, maxDigests = 1024, 32
 	// minHoldRecheck is how long a server usually takes to compare a pull request with a new commit of its base branch.
 	minHoldRecheck = 5 * time.Second
+	// maxMergeAttempts ends the requests for a commit that the server neither merges nor refuses for a lasting reason.
+	maxMergeAttempts = 8
+	adviseRetry      = " To let Candor try again, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 )
 
 func (f Facts) mergeFacts() merge.Facts {
@@ -43,9 +46,18 @@ func (f Facts) mergeFacts() merge.Facts {
 
 // NotePlan returns the Record with the result of Candor's request to merge, and with the plan for its pull request.
 func NotePlan(f Facts) Record {
+	wasRequested := AwaitsMergeResult(f.Record)
 	f.Record.AutomaticMerge = f.settleRequest()
+	if isLost := wasRequested && f.Record.AutomaticMerge == nil; isLost && hasUsedAttempts(f.Record) {
+		f.Record = ObserveHold(f, candorv1alpha1.HoldRefused, "The server keeps failing to carry out the merge. Check its log."+adviseRetry)
+	}
+
 	f.Record.MergePlan = f.plan()
 	return f.Record
+}
+
+func hasUsedAttempts(r Record) bool {
+	return r.Checks != nil && r.Checks.MergeAttempts >= maxMergeAttempts
 }
 
 // plan returns nil if there is nothing to merge, or if the policy lacks fixes.merge.
@@ -153,7 +165,7 @@ func MergeRecheck(r Record, now time.Time) time.Duration {
 	case plan.Reason == candorv1alpha1.MergeRequested:
 		return MergeDelay
 	case plan.Reason == candorv1alpha1.MergeServer && r.Checks != nil: // after a poll interval, the next commit would cause the same hold
-		return max(now.Sub(r.Checks.HoldTime.Time), minHoldRecheck)
+		return max(now.Sub(r.Checks.HoldTime.Time), minHoldRecheck<<min(r.Checks.MergeAttempts, maxMergeAttempts))
 	default:
 		return max(plan.EarliestTime.Sub(now), 0)
 	}
@@ -161,6 +173,9 @@ func MergeRecheck(r Record, now time.Time) time.Duration {
 
 // RequestMerge returns the Record to store before the request. head is the commit in which the edit was found.
 func RequestMerge(f Facts, head string) Record {
+	f.Record.Checks = f.Record.Checks.DeepCopy()
+	f.Record.Checks.MergeAttempts++
+
 	digests := rollout.ListDigests(f.Update, f.own())
 	f.Record.AutomaticMerge = &candorv1alpha1.AutomaticMerge{
 		URL: f.Record.URL, Version: f.Record.Tag, Digests: slices.Clip(digests[:min(len(digests), maxDigests)]),
@@ -175,23 +190,24 @@ func ObserveRefusal(f Facts, err error) Record {
 	message := strings.TrimSpace("The server has refused the merge: " + fault.OneLine(err.Error(), 400) + ". " + forge.RemedyOf(err))
 
 	switch hold := forge.HoldOf(err); {
+	case hasUsedAttempts(f.Record):
+		return ObserveHold(f, candorv1alpha1.HoldRefused, message+adviseRetry)
 	case forge.MayPassLater(err):
 		return ObserveHold(f, candorv1alpha1.HoldPending, message)
 	case hold == forge.HoldApproval, hold == forge.HoldBehind: // the review or the commit causes another attempt
 		return ObserveHold(f, candorv1alpha1.MergeHold(hold), message)
 	default:
-		return ObserveHold(f, candorv1alpha1.HoldRefused, message+" To let Candor try again, set the "+candorv1alpha1.AnnotationRetry+" annotation to a new value.")
+		return ObserveHold(f, candorv1alpha1.HoldRefused, message+adviseRetry)
 	}
 }
 
-// ObserveHold records what the server's rules mean for the commit whose checks the record has. The time follows the stored hold, because
-// one check can find none, and then get the same refusal again.
+// ObserveHold records what the server's rules mean for the commit whose checks the record has.
 func ObserveHold(f Facts, hold candorv1alpha1.MergeHold, message string) Record {
 	checks := f.Record.Checks.DeepCopy()
-	checks.Hold, checks.HoldTime, checks.HoldMessage = hold, metav1.NewTime(f.Now).Rfc3339Copy(), fault.OneLine(message, maxHoldMessage)
-	if stored := recordOf(f.Update).Checks; stored != nil && stored.Commit == checks.Commit && stored.Hold == hold {
-		checks.HoldTime = stored.HoldTime
+	if checks.Hold != hold {
+		checks.HoldTime = metav1.NewTime(f.Now).Rfc3339Copy()
 	}
+	checks.Hold, checks.HoldMessage = hold, fault.OneLine(message, maxHoldMessage)
 
 	f.Record.Checks = checks
 	return f.Record
@@ -201,13 +217,13 @@ func ObserveHold(f Facts, hold candorv1alpha1.MergeHold, message string) Record 
 func MustReadHold(f Facts, last *candorv1alpha1.PullRequestChecks, hasReadReviews bool) bool {
 	settings, checks := f.Surroundings.Settings, f.Record.Checks
 	switch {
-	case settings == nil || !settings.IsSelected || !f.isOwn(), checks.Pending, checks.Failed != "":
+	case settings == nil || !settings.IsSelected || !f.isOwn(), !checks.PendingTime.IsZero(), checks.Failed != "":
 		return false
 	case checks.Hold == candorv1alpha1.HoldRefused:
 		return f.IsRetry
 	case checks.Hold == "", checks.Hold == candorv1alpha1.HoldPending:
 		return true
 	default:
-		return hasReadReviews || last.Pending || last.Failed != "" || last.Passed != checks.Passed
+		return hasReadReviews || !last.PendingTime.IsZero() || last.Failed != "" || last.Passed != checks.Passed
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // This file is for the pull request that goes back after one of Candor's own merges has failed.
 
-// AdoptMerge returns the Record with the merge that another image of the release has made, if this one has failed with it.
+// AdoptMerge returns the Record with the merge that another image of the release has made, if this one has failed with it, or is blocked.
 func AdoptMerge(f Facts) Record {
 	holder := merge.FindHolder(f.Update, f.Surroundings.Others)
 	if holder == nil {

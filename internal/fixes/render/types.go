@@ -154,8 +154,10 @@ type Object struct {
 	Immutable map[string]string
 	// Claims names the PersistentVolumeClaims that a workload mounts. For a StatefulSet, it has those of the first Pod.
 	Claims []string `json:",omitempty"`
-	// HasProbe is true if a container has a readiness probe, and HasClaim if a Pod of any kind of workload mounts a volume claim.
-	HasProbe, HasClaim bool `json:",omitempty"`
+	// HasClaim is true if the Pods of any kind of workload mount a volume claim.
+	HasClaim bool `json:",omitempty"`
+	// Probed names the containers that have a readiness probe.
+	Probed []string `json:",omitempty"`
 	// IsKept is true if the deployer would not delete the resource when a later rendering lacks it.
 	IsKept bool `json:",omitempty"`
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.

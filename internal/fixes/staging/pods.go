@@ -161,10 +161,12 @@ func (f Facts) DependsOnPods(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Ca
 	return len(f.Surveys) > 0 && (isUnknown || slices.ContainsFunc(slices.Collect(maps.Keys(f.Surveys)), hasPods))
 }
 
-// HasTrouble reports whether the Surveys show Pods with u's candidate that crash, or do not work. A witness can lag behind them.
+// HasTrouble reports whether the Surveys show Pods with u's candidate that do not work, or have kept crashing since its trial began. A
+// witness can lag behind them.
 func (f Facts) HasTrouble(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(f.Surveys)), func(survey *rollout.Survey) bool {
 		e := f.readPods(u, c, survey)
-		return e.likeness != different && (e.trial.Interrupted || e.trial.StartTime.IsZero())
+		hasCrashedSince := e.trial.Interrupted && e.trial.StartTime.After(resultOf(c).Trial.StartTime.Time)
+		return e.likeness != different && (hasCrashedSince || e.trial.StartTime.IsZero())
 	})
 }

@@ -118,7 +118,9 @@ func decodeData(data map[string]any) {
 func (s *summarizer) visit(value any, parent map[string]any, parentKey, key string) {
 	switch value := value.(type) {
 	case map[string]any:
-		s.object.HasProbe = s.object.HasProbe || (key == "readinessProbe" && parentKey == "containers" && len(value) > 0)
+		if key == "readinessProbe" && parentKey == "containers" && len(value) > 0 {
+			s.object.Probed = append(s.object.Probed, text(parent, "name"))
+		}
 		s.object.HasClaim = s.object.HasClaim || key == "persistentVolumeClaim" || key == "volumeClaimTemplates"
 
 		fmt.Fprintf(s.hash, "{%d", len(value))

@@ -51,7 +51,8 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 		return check.Err
 	}
 
-	if check.HasReadStaging = confirmsMerge; confirmsMerge {
+	hadTrouble := u.Status.Readiness != nil && u.Status.Readiness.TroubleInStaging // only another reading can end it
+	if check.HasReadStaging = confirmsMerge || hadTrouble; check.HasReadStaging {
 		var err error
 		if check.HasTroubleInStaging, err = r.staging.hasTrouble(ctx, p, claimed); err != nil {
 			return err

@@ -236,14 +236,20 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 	}
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
-		c.record.BranchRecord = candorv1alpha1.BranchRecord{DraftsUnsupported: c.record.DraftsUnsupported}
+		kept := candorv1alpha1.BranchRecord{DraftsUnsupported: c.record.DraftsUnsupported}
+		if !pullrequest.AwaitsMergeResult(c.record) { // a request whose result Candor cannot read would hold up the other namespaces
+			kept.AutomaticMerge = c.record.AutomaticMerge
+		}
+		c.record.BranchRecord = kept
 		c.record = pullrequest.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
 	if err := errors.Join(c.readSiblings(ctx), c.readSurroundings(ctx)); err != nil {
 		return ctrl.Result{}, err
 	}
-	c.record = pullrequest.AdoptMerge(c.facts())
+	if adopted := pullrequest.AdoptMerge(c.facts()); adopted.AutomaticMerge != c.record.AutomaticMerge {
+		c.record, c.record.InputsHash = adopted, "" // only a check stores it
+	}
 	c.isPeriodic = c.record.InputsHash == c.hashWithScan(ctx) && !pullrequest.HasNewJudgments(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
@@ -297,6 +303,9 @@ func (c *check) finish(ctx context.Context, result *pullrequest.Result) error {
 	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}), now)
 	c.record.InputsHash = c.hashWithScan(ctx)
 	result.Recheck = lifecycle.Earliest(result.Recheck, pullrequest.MergeRecheck(c.record, now))
+	if c.hasConfirmedMerge && pullrequest.MustCheckRevert(c.facts()) { // the version has failed before Candor could read the result
+		result.Recheck = time.Second
+	}
 	switch scheduled := ptr.Deref(c.update.Status.PullRequest, pullrequest.Record{}).NextCheckTime; {
 	case c.isPoll && result.KeepsSchedule && now.Before(scheduled.Time): // a poll without news then writes nothing
 		c.record.NextCheckTime = scheduled

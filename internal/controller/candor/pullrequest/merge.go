@@ -29,7 +29,7 @@ import (
 func (c *check) readSurroundings(ctx context.Context) error {
 	c.surroundings = merge.Facts{Settings: c.merging}
 	mayHavePlan := c.merging != nil && (c.record.Tag != "" || pullrequest.Proposal(c.update) != nil || len(c.record.Others) > 0)
-	if !mayHavePlan && rollout.FindAlarm(c.update) == nil && c.record.AutomaticMerge == nil {
+	if !mayHavePlan && rollout.FindProblem(c.update) == nil && c.record.AutomaticMerge == nil {
 		return nil
 	}
 

@@ -217,18 +217,40 @@ func TestARefusalIsRepeatedOnlyIfItCanPass(t *testing.T) {
 	for range 60 {
 		f.expectPlan(u, time.Second, "Candor", "Server")
 	}
-	f.Expect(attempts).To(Equal(5), "each delay doubles")
+	f.Expect(attempts).To(Equal(3), "each delay doubles")
 
 	refusal = "Commits must have verified signatures."
 	f.expectPlan(u, poll, "Person", "Refused")
 	f.expectPlan(u, 7*time.Hour, "Person", "Refused")
-	f.Expect(attempts).To(Equal(6))
+	f.Expect(attempts).To(Equal(4))
 	f.Expect([]string{nextstep.Of(u).Message, f.git.PullRequests()[0].Body}).To(HaveEach(ContainSubstring("verified signatures")))
 
 	refusal = ""
 	f.edit(u, func() { u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"} })
 	f.expectMerged(u, 0)
 	f.Expect(f.git.PullRequests()[0].Comments).To(HaveLen(1))
+}
+
+func TestAMergeThatKeepsFailingGoesToAPerson(t *testing.T) {
+	for _, status := range []int{http.StatusConflict, http.StatusInternalServerError} {
+		f := newFixture(t)
+		f.enableMerges()
+		u, attempts := f.openToMerge("web"), 0
+		f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if !strings.HasSuffix(r.URL.Path, "/merge") {
+				next.ServeHTTP(w, r)
+				return
+			}
+			attempts++
+			http.Error(w, `{"message": "Head branch was modified. Review and try the merge again."}`, status)
+		})
+
+		for range 12 {
+			f.tend(u, time.Hour)
+		}
+		f.expectPlan(u, poll, "Person", "Refused")
+		f.Expect(attempts).To(Equal(8), "status %d", status)
+	}
 }
 
 func TestAFailedMergeGetsOneWayBackAndPausesTheNamespace(t *testing.T) {
@@ -298,7 +320,7 @@ func TestProductionReadsAStagingClusterAgainBeforeItMerges(t *testing.T) {
 	for _, lastState := range []candorv1alpha1.RolloutState{candorv1alpha1.RolloutRunning, candorv1alpha1.RolloutFailed} {
 		t.Run(string(lastState), func(t *testing.T) {
 			git := gitserver.StartGitHub(t, map[string]string{"staging/web.yaml": withProbe, "production/web.yaml": withProbe})
-			staging, f := newCluster(t, git, "staging", "staging", "* * * * *"), newCluster(t, git, "east", "production", "* 15 * * *")
+			staging, f := newCluster(t, git, "staging", "staging", "* * * * *"), newCluster(t, git, "production", "production", "* 15 * * *")
 
 			first := staging.openToMerge("web")
 			staging.expectMerged(first, time.Hour)

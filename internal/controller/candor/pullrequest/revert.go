@@ -16,6 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"k8s.io/apimachinery/pkg/api/equality"
 )
 
 // revertRetry is the time until Candor repeats a failed request for a revert. A workload is failing meanwhile.
@@ -24,30 +26,44 @@ const revertRetry = time.Minute
 // errChangedSince means that there is nothing that Candor can restore.
 var errChangedSince = errors.New("a later commit has changed the value")
 
-// checkRevert opens, follows or closes the pull request that goes back. A failure only adds to the result.
-func (c *check) checkRevert(ctx context.Context, result *pullrequest.Result) error {
+// checkRevert opens, follows or closes the pull request that goes back. A failure in Git only adds to the check's result, through the
+// returned function.
+func (c *check) checkRevert(ctx context.Context) (func(*pullrequest.Result), error) {
 	if !pullrequest.MustCheckRevert(c.facts()) {
-		return nil
+		return func(*pullrequest.Result) {}, nil
 	}
 	if err := c.Watchdog.Check(); err != nil {
-		return err
+		return nil, err
 	}
 
+	var message string
 	recheck := c.Git.PollInterval
 	switch err := c.syncRevert(ctx); {
 	case errors.Is(err, errChangedSince):
-		result.Message += " Candor opens no pull request that goes back, because " + err.Error() + "."
-		result.IsProvisional = true
+		message = " Candor opens no pull request that goes back, because " + err.Error() + "."
+	case forge.IsRefusal(err):
+		message = explainMissing("the pull request that goes back", err)
 	case err != nil:
-		result.Message += explainMissing("the pull request that goes back", err)
-		result.IsProvisional = true
-		if !forge.IsRefusal(err) {
-			recheck = min(recheck, revertRetry)
-		}
+		message, recheck = explainMissing("the pull request that goes back", err), min(recheck, revertRetry)
 	}
 
-	result.Recheck, result.KeepsSchedule = min(cmp.Or(result.Recheck, recheck), recheck), false
-	return nil
+	note := func(result *pullrequest.Result) {
+		result.Message += message
+		result.IsProvisional = result.IsProvisional || message != ""
+		result.Recheck, result.KeepsSchedule = lifecycle.Earliest(result.Recheck, recheck), false
+	}
+	return note, c.saveRevert(ctx)
+}
+
+// saveRevert gives the alarm its link at once.
+func (c *check) saveRevert(ctx context.Context) error {
+	return c.writeStatus(ctx, func(u *candorv1alpha1.ImageUpdate) bool {
+		if stored := u.Status.PullRequest; stored != nil && equality.Semantic.DeepEqual(stored.AutomaticMerge, c.record.AutomaticMerge) {
+			return false
+		}
+		c.applyRecord(u, nil)
+		return true
+	})
 }
 
 func (c *check) syncRevert(ctx context.Context) error {
