@@ -1318,6 +1318,10 @@ spec:
                             description: namespace is the namespace of the workload.
                             maxLength: 63
                             type: string
+                          revertNotified:
+                            description: revertNotified is true if the sink has received
+                              the pull request that goes back from Candor's own merge.
+                            type: boolean
                           staging:
                             description: staging is true if the workload is in staging.
                             type: boolean
