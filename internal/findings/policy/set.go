@@ -90,12 +90,20 @@ func (s Set) NamespaceFilter(p *candorv1alpha1.ClusterSignalPolicy) func(namespa
 	}
 }
 
-// Joins reports whether one ClusterSignalPolicy selects both namespaces, so that each may learn what the other's rollouts have shown.
-func (s Set) Joins(namespace, other string) bool {
-	return slices.ContainsFunc(s.Cluster, func(p candorv1alpha1.ClusterSignalPolicy) bool {
-		selects := s.NamespaceFilter(&p)
-		return p.DeletionTimestamp.IsZero() && selects(namespace) && selects(other)
-	})
+// JoinedTo returns a function that reports whether one ClusterSignalPolicy selects both namespaces, so that each may learn what the
+// other's rollouts have shown. It parses each selector only once.
+func (s Set) JoinedTo(namespace string) func(other string) bool {
+	var filters []func(string) bool
+	for i := range s.Cluster {
+		p := &s.Cluster[i]
+		if selects := s.NamespaceFilter(p); p.DeletionTimestamp.IsZero() && selects(namespace) {
+			filters = append(filters, selects)
+		}
+	}
+
+	return func(other string) bool {
+		return slices.ContainsFunc(filters, func(selects func(string) bool) bool { return selects(other) })
+	}
 }
 
 // IgnoredProviders returns the known providers for which a ClusterSignalPolicy ignores the Suppressions in a namespace, in sorted order.

@@ -111,13 +111,13 @@ func TestExcludesDoesNotAllocateForEachFinding(t *testing.T) {
 func TestOnlyAClusterSignalPolicyThatSelectsBothJoinsNamespaces(t *testing.T) {
 	g := NewWithT(t)
 	set := Set{Labels: map[string]labels.Set{"a": {"team": "web"}, "b": {"team": "web"}, "c": {"team": "db"}}}
-	g.Expect(set.Joins("a", "b")).To(BeFalse())
+	g.Expect(set.JoinedTo("a")("b")).To(BeFalse())
 
 	for _, team := range []string{"web", "db"} {
 		var p candorv1alpha1.ClusterSignalPolicy
 		p.Spec.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{"team": team}}
 		set.Cluster = append(set.Cluster, p)
 	}
-	g.Expect(set.Joins("a", "b")).To(BeTrue())
-	g.Expect(set.Joins("a", "c")).To(BeFalse())
+	g.Expect(set.JoinedTo("a")("b")).To(BeTrue())
+	g.Expect(set.JoinedTo("a")("c")).To(BeFalse())
 }

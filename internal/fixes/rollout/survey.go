@@ -76,7 +76,7 @@ func pathOf(reference string) string {
 
 // AddImage notes that a workload has an image, whether or not it has Pods now. It must follow AddPod, because a Pod shows more.
 func (s *Survey) AddImage(image candorv1alpha1.Artifact) {
-	if !slices.ContainsFunc(s.ListImages(), func(known SurveyedImage) bool { return known.Digest == image.Digest }) {
+	if !s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest }) {
 		s.observe(SurveyedImage{Repository: image.Repository, Tag: image.Tag, Digest: image.Digest, Owner: s.owner})
 	}
 }
@@ -90,6 +90,16 @@ func (s *Survey) observe(image SurveyedImage) *Observation {
 
 // ListImages returns the images in no particular order.
 func (s *Survey) ListImages() []SurveyedImage { return slices.Collect(maps.Keys(s.images)) }
+
+// HasImage reports whether one of the results of ListImages matches, without copying them.
+func (s *Survey) HasImage(matches func(SurveyedImage) bool) bool {
+	for image := range s.images {
+		if matches(image) {
+			return true
+		}
+	}
+	return false
+}
 
 // HasPods reports whether a container has one of the results of ListImages.
 func (s *Survey) HasPods(image SurveyedImage) bool { return len(s.images[image].pods) > 0 }

@@ -4,10 +4,10 @@
 package staging
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -86,14 +86,53 @@ func compareImage(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, im
 	}
 }
 
-// listRelated returns the versions of u's image that its own team has in a namespace, and the other images of a chart, which can be nil.
+// NarrowTo returns Facts that give the same results for u and its present candidates. It removes the Surveys without a related image,
+// because each method visits all Surveys, and most staging namespaces of a large cluster run other images.
+func (f Facts) NarrowTo(u *candorv1alpha1.ImageUpdate) Facts {
+	var charts []*candorv1alpha1.ChartUpdate
+	for i := range u.Status.Candidates {
+		charts = append(charts, u.Status.Candidates[i].Chart)
+	}
+	if offer := u.Status.Offer(); offer != nil {
+		charts = append(charts, offer.Chart)
+	}
+	isRelated := matchRelated(u, charts...)
+
+	all := f.Surveys
+	f.Surveys = map[string]*rollout.Survey{}
+	for namespace, survey := range all {
+		if survey.HasImage(isRelated) {
+			f.Surveys[namespace] = survey
+		}
+	}
+	f.omitted += len(all) - len(f.Surveys)
+	return f
+}
+
+// matchRelated returns a function that accepts the versions of u's image that its own team has, and the other images of the charts.
+// A chart can be nil.
+func matchRelated(u *candorv1alpha1.ImageUpdate, charts ...*candorv1alpha1.ChartUpdate) func(rollout.SurveyedImage) bool {
+	digests := sync.OnceValue(func() []string { return ListDigests(u) })
+	var chartLabels []string
+	for _, chart := range charts {
+		if chart != nil {
+			chartLabels = append(chartLabels, rollout.LabelOfChart(chart))
+		}
+	}
+
+	return func(image rollout.SurveyedImage) bool {
+		if !isOwn(u.Spec.Owner, image.Owner) {
+			return false
+		}
+		isInChart := slices.Contains(chartLabels, image.Chart)
+		return isInChart || isNamedAlike(image.Repository, u.Spec.Image.Repository) || slices.Contains(digests(), image.Digest)
+	}
+}
+
+// listRelated returns the images in a namespace that matchRelated accepts.
 func listRelated(u *candorv1alpha1.ImageUpdate, survey *rollout.Survey, chart *candorv1alpha1.ChartUpdate) []rollout.SurveyedImage {
-	digests := ListDigests(u)
-	return slices.DeleteFunc(survey.ListImages(), func(image rollout.SurveyedImage) bool {
-		isInChart := chart != nil && image.Chart == rollout.LabelOfChart(chart)
-		isRelated := isInChart || isNamedAlike(image.Repository, u.Spec.Image.Repository) || slices.Contains(digests, image.Digest)
-		return !isRelated || !isOwn(u.Spec.Owner, image.Owner)
-	})
+	isRelated := matchRelated(u, chart)
+	return slices.DeleteFunc(survey.ListImages(), func(image rollout.SurveyedImage) bool { return !isRelated(image) })
 }
 
 // listImages returns the versions of u's image that its own staging has, whether or not they have Pods now.
@@ -125,11 +164,13 @@ func mayUpdate(image rollout.SurveyedImage, c *candorv1alpha1.Candidate) bool {
 
 // FindRunning returns the newest version of u's image or chart that works in its own staging, or an empty string unless that is an update.
 func (f Facts) FindRunning(u *candorv1alpha1.ImageUpdate) string {
-	var ran string
 	for _, witness := range f.listOwnWitnesses(u) {
 		for _, r := range witness.Status.Rollouts {
-			if r.State == candorv1alpha1.RolloutRunning && r.EndTime.IsZero() {
-				ran = cmp.Or(ran, imageupdate.ParseNewer(u, r.Version()))
+			if r.State != candorv1alpha1.RolloutRunning || !r.EndTime.IsZero() {
+				continue
+			}
+			if ran := imageupdate.ParseNewer(u, r.Version()); ran != "" {
+				return ran
 			}
 		}
 	}
@@ -137,28 +178,33 @@ func (f Facts) FindRunning(u *candorv1alpha1.ImageUpdate) string {
 	newest := u.Spec.Image.Tag
 	for _, survey := range f.Surveys {
 		for _, image := range listRelated(u, survey, nil) {
-			if survey.Works(image) && imageupdate.IsNewerTag(image.Tag, newest) {
+			if image.Tag != newest && survey.Works(image) && imageupdate.IsNewerTag(image.Tag, newest) {
 				newest = image.Tag
 			}
 		}
 	}
-	return cmp.Or(ran, imageupdate.ParseNewer(u, newest))
+	return imageupdate.ParseNewer(u, newest)
 }
 
 // FindVersion is like FindRunning, but also finds a version that staging is about to run.
 func (f Facts) FindVersion(u *candorv1alpha1.ImageUpdate) string {
-	version := f.FindRunning(u)
-	for _, witness := range f.listOwnWitnesses(u) {
-		version = cmp.Or(version, imageupdate.ParseNewer(u, imageupdate.PinnedTag(&witness.Status)))
+	if version := f.FindRunning(u); version != "" {
+		return version
 	}
-	return version
+
+	for _, witness := range f.listOwnWitnesses(u) {
+		if version := imageupdate.ParseNewer(u, imageupdate.PinnedTag(&witness.Status)); version != "" {
+			return version
+		}
+	}
+	return ""
 }
 
 // DependsOnPods reports whether a later Survey can bring news about u's candidate that no witness would.
 func (f Facts) DependsOnPods(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
 	hasPods := func(namespace string) bool { return f.readPodsAlone(u, c, namespace).likeness != different }
 	isUnknown := imageupdate.StagingStateOf(c) == candorv1alpha1.StagingUnknown || len(f.listOwnWitnesses(u)) == 0
-	return len(f.Surveys) > 0 && (isUnknown || slices.ContainsFunc(slices.Collect(maps.Keys(f.Surveys)), hasPods))
+	return len(f.Surveys)+f.omitted > 0 && (isUnknown || slices.ContainsFunc(slices.Collect(maps.Keys(f.Surveys)), hasPods))
 }
 
 // HasTrouble reports whether the Surveys show Pods with u's candidate that do not work, or have kept crashing since its trial began. A

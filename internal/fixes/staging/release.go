@@ -33,6 +33,10 @@ const (
 
 // compare says whether a release in staging is u's candidate.
 func compare(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, theirs candorv1alpha1.ReleaseIdentity) likeness {
+	if theirs.Release == rollout.IDOf(c) { // a sidecar has this result in hundreds of namespaces, so it comes before the other hashes
+		return same
+	}
+
 	own := IdentityOf(u, c)
 	// Two indexes can share the image of one platform and differ in another, so one release must contain the other.
 	isContained := overlap(own.Release, theirs.ImageHashes) || overlap(theirs.Release, own.ImageHashes)
@@ -40,7 +44,7 @@ func compare(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, theirs 
 	isRebuild := c.Chart == nil && c.Tag == u.Spec.Image.Tag
 
 	switch {
-	case theirs.Release == own.Release, isContained && c.Chart == nil:
+	case isContained && c.Chart == nil:
 		return same
 	case c.Chart != nil && slices.ContainsFunc(rollout.ListDigests(u, c), isInChart):
 		return same // the trial of each image covers the whole release
@@ -120,14 +124,20 @@ func listNames(repository string) []string {
 }
 
 func isNamedAlike(a, b string) bool {
+	if a == b {
+		return true
+	}
 	return path.Base(a) == path.Base(b) && sets.New(listNames(a)...).HasAny(listNames(b)...)
 }
 
 // IsRelated reports whether two ImageUpdates concern versions of one image, or of its copy.
 func IsRelated(u, other *candorv1alpha1.ImageUpdate) bool {
+	if isNamedAlike(u.Spec.Image.Repository, other.Spec.Image.Repository) {
+		return true
+	}
+
 	theirs := ListDigests(other)
-	return isNamedAlike(u.Spec.Image.Repository, other.Spec.Image.Repository) ||
-		slices.ContainsFunc(ListDigests(u), func(digest string) bool { return slices.Contains(theirs, digest) })
+	return slices.ContainsFunc(ListDigests(u), func(digest string) bool { return slices.Contains(theirs, digest) })
 }
 
 // ListDigests returns the digests of u's image, its candidates and its rollouts. They identify a copy that has another name.

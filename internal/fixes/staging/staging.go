@@ -32,6 +32,9 @@ type Facts struct {
 	Witnesses []*candorv1alpha1.ImageUpdate
 	// Surveys maps each staging namespace to its Pods.
 	Surveys map[string]*rollout.Survey
+
+	// omitted is the number of Surveys that NarrowTo has removed.
+	omitted int
 }
 
 // Apply sets the stagingResult of u's candidates and its offer. It returns the next time at which a result can change by itself, or zero.
@@ -83,7 +86,7 @@ func (f Facts) judge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate)
 	}
 
 	hasOwners := u.Spec.Owner != "" && slowest.hasOwner
-	hasSeveral := len(f.Surveys)+len(f.After.Clusters) > 1
+	hasSeveral := len(f.Surveys)+f.omitted+len(f.After.Clusters) > 1
 	result.MayBeOtherTeam = !hasOwners && hasSeveral && slowest.state != candorv1alpha1.StagingUnknown
 	return result
 }

@@ -211,6 +211,39 @@ func TestWhatThePodsInStagingMeanForTheOthers(t *testing.T) {
 	}
 }
 
+func TestNarrowingRemovesOnlyOtherImagesAndChangesNoResult(t *testing.T) {
+	inChart := newPod("shop/worker:7.0.1", "sha256:worker")
+	inChart.Labels = map[string]string{"helm.sh/chart": "store-2.0.0"}
+	isChart := func(u *candorv1alpha1.ImageUpdate) {
+		u.Status.Candidates[0].Chart = &candorv1alpha1.ChartUpdate{Name: "store", Version: "2.0.0"}
+	}
+
+	for name, test := range map[string]struct {
+		pod     *corev1.Pod
+		changes []change
+		kept    int
+	}{
+		"the version":              {pod: newPod("shop/web:1.0.1", "sha256:1.0.1"), kept: 1},
+		"an earlier version":       {pod: newPod("staging/web:0.9.0", "sha256:0.9.0"), kept: 1},
+		"a copy with another name": {pod: newPod("shop/web-dev:9f8e7d6", "sha256:1.0.1"), kept: 1},
+		"an image of its chart":    {pod: inChart, changes: []change{isChart}, kept: 1},
+		"an image of other charts": {pod: inChart},
+	} {
+		all := Facts{After: bySelector, Now: now, Surveys: surveyOf(test.pod)}
+		all.Surveys["blog"] = surveyOf(newPod("blog/db:1.0.1", "sha256:db"))["staging"]
+		g, want, got := NewWithT(t), newUpdate("production", test.changes...), newUpdate("production", test.changes...)
+
+		narrow := all.NarrowTo(got)
+
+		g.Expect(narrow.Surveys).To(HaveLen(test.kept), name)
+		g.Expect(all.Surveys).To(HaveLen(2), name)
+		g.Expect(narrow.Apply(got)).To(Equal(all.Apply(want)), name)
+		g.Expect(got.Status).To(Equal(want.Status), name)
+		g.Expect(narrow.FindVersion(got)).To(Equal(all.FindVersion(want)), name)
+		g.Expect(narrow.DependsOnPods(got, &got.Status.Candidates[0])).To(Equal(all.DependsOnPods(want, &want.Status.Candidates[0])), name)
+	}
+}
+
 func TestNoVersionGetsAReviewWhileStagingTriesALaterOne(t *testing.T) {
 	u := newUpdate("production", publishes("1.0.2"))
 	u.Status.Candidates[0].Verdict = "" // it awaits its scan

@@ -100,7 +100,8 @@ func checkStagingSelector(c *Cluster, check *Check, f fixPolicy) {
 func (f fixPolicy) findUnjoined(policies policy.Set, stagingNamespaces []string) string {
 	governs := f.namespaceFilter(policies)
 	for _, namespace := range slices.Sorted(maps.Keys(policies.Labels)) {
-		learnsFrom := func(other string) bool { return other == namespace || policies.Joins(namespace, other) }
+		isJoined := policies.JoinedTo(namespace)
+		learnsFrom := func(other string) bool { return other == namespace || isJoined(other) }
 		if governs(namespace) && !slices.ContainsFunc(stagingNamespaces, learnsFrom) {
 			return namespace
 		}

@@ -20,7 +20,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
@@ -59,8 +58,10 @@ type witnesses struct {
 
 // joinedTo returns a function that reports whether a namespace learns from another one. It reads the policies only if it must.
 func (w witnesses) joinedTo(ctx context.Context, namespace string) func(other string) bool {
-	policies := sync.OnceValue(func() policy.Set { return cache.LoadCachedPolicies(ctx, w.cached, metav1.NamespaceAll) })
-	return func(other string) bool { return other == namespace || policies().Joins(namespace, other) }
+	loadFilter := sync.OnceValue(func() func(string) bool {
+		return cache.LoadCachedPolicies(ctx, w.cached, metav1.NamespaceAll).JoinedTo(namespace)
+	})
+	return func(other string) bool { return other == namespace || loadFilter()(other) }
 }
 
 // apply gives u's candidates their rolloutResult.

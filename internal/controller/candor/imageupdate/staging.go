@@ -134,6 +134,29 @@ func (r stagingReader) readFacts(ctx context.Context, p *progress, maxAge time.D
 	if after == nil || staging.ListsCluster(after, r.cluster) {
 		return nil, nil
 	}
+	ownLabels, err := cache.GetNamespaceLabels(ctx, r.Client, u.Namespace)
+	if err != nil || staging.Includes(after, r.cluster, ownLabels) { // staging need not list all namespaces
+		return nil, err
+	}
+
+	if p.surveys == nil || maxAge < surveyTTL { // an earlier step can have accepted older readings
+		if p.surveys, err = r.surveyAll(ctx, u, after, maxAge); p.surveys == nil {
+			return nil, err
+		}
+	}
+
+	facts := staging.Facts{After: after, Now: r.Clock.Now(), Surveys: p.surveys}.NarrowTo(u)
+	facts.Witnesses = slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool {
+		_, isStaging := p.surveys[other.Namespace]
+		return !isStaging
+	})
+	return &facts, nil
+}
+
+// surveyAll returns the Survey of each staging namespace that u may learn from. The result is nil if u's own is one of them.
+func (r stagingReader) surveyAll(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, after *candorv1alpha1.Staging, maxAge time.Duration,
+) (map[string]*rollout.Survey, error) {
 	namespaces, err := r.listNamespaces(ctx, u.Namespace, after)
 	if _, isStaging := namespaces[u.Namespace]; err != nil || isStaging {
 		return nil, err
@@ -143,19 +166,14 @@ func (r stagingReader) readFacts(ctx context.Context, p *progress, maxAge time.D
 		return nil, err
 	}
 
-	facts := &staging.Facts{After: after, Now: r.Clock.Now(), Surveys: map[string]*rollout.Survey{}}
-	facts.Witnesses = slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool {
-		_, isStaging := namespaces[other.Namespace]
-		return !isStaging
-	})
-
+	surveys := make(map[string]*rollout.Survey, len(namespaces))
 	for name, namespaceLabels := range namespaces {
-		facts.Surveys[name], err = r.survey(ctx, u, surveyKey{imageupdate.ProviderOf(u), name, ownerLabel, namespaceLabels[ownerLabel]}, maxAge)
+		surveys[name], err = r.survey(ctx, u, surveyKey{imageupdate.ProviderOf(u), name, ownerLabel, namespaceLabels[ownerLabel]}, maxAge)
 		if err != nil {
 			return nil, err
 		}
 	}
-	return facts, nil
+	return surveys, nil
 }
 
 // listNamespaces returns the labels of the staging namespaces that a namespace may learn from. They can include itself. An invalid

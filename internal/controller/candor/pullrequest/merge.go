@@ -44,9 +44,8 @@ func (c *check) readSurroundings(ctx context.Context) error {
 	}
 
 	policies, err := cache.LoadPolicies(ctx, c.Client, metav1.NamespaceAll)
-	c.surroundings.LearnsFrom = func(other string) bool {
-		return other == c.update.Namespace || policies.Joins(c.update.Namespace, other)
-	}
+	isJoined := policies.JoinedTo(c.update.Namespace)
+	c.surroundings.LearnsFrom = func(other string) bool { return other == c.update.Namespace || isJoined(other) }
 	return err
 }
 
