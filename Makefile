@@ -304,8 +304,14 @@ eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to
 	go run ./test/eval -endpoint='$(ENDPOINT)' -models='$(MODEL)' -settings='$(SETTINGS)' -runs=$(or $(RUNS),1) -cases='$(CASES)'
 
 .PHONY: bench
-bench: ## Measure the time, API requests and memory needed to process 10,000 reports; BENCHFLAGS=--help lists the options
+bench: ## Measure the time, API requests and memory for 10,000 reports, then run bench-monorepo; BENCHFLAGS=--help lists options for the reports alone
 	@$(control_plane); go run ./test/bench $(BENCHFLAGS)
+	$(if $(BENCHFLAGS),,@$(MAKE) --no-print-directory bench-monorepo)
+
+.PHONY: bench-monorepo
+bench-monorepo: ## Count the requests for pull requests under commits, with TEAMS=30 that each run a sidecar and OWN_IMAGES=4
+	@$(control_plane); go test -C test/integration/fixes $(TESTFLAGS) -timeout 3h -run=$(SPECS) -ginkgo.label-filter=long -ginkgo.focus='A monorepo' \
+		$(TEAMS:%=-teams=%) $(OWN_IMAGES:%=-own-images=%)
 
 .PHONY: bench-ui
 bench-ui: kubectl-candor ## Measure each command of the plugin and each page; needs Linux and kubectl; BENCHFLAGS=--help lists the options

@@ -58,7 +58,7 @@ var (
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(3 * time.Minute) // for a busy machine; await limits the time on the manager's clock
+	SetDefaultEventuallyTimeout(busyTimeout)
 	cluster = suite.Start(ctx)
 	renderer = rendertest.Renderer(GinkgoT())
 	for _, crd := range gitopscrds.For("Kustomization", "HelmRelease", "Application", "GitRepository", "HelmRepository", "OCIRepository",

@@ -18,6 +18,8 @@ import (
 
 const (
 	idlePoll = 10 * time.Millisecond
+	// busyTimeout is the real time that a wait may take on a busy machine. await limits the time on the manager's clock.
+	busyTimeout = 3 * time.Minute
 	// maxSteps is the number of times that a wait advances the clock by its step.
 	maxSteps = 300
 	// quickSteps is the number of seconds that a wait without a step skips at once. They cover the manager's short delays.

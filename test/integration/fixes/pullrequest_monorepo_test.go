@@ -5,11 +5,13 @@ package fixes_test
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -20,11 +22,18 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/support/suite"
+)
+
+var (
+	monorepoTeams  = flag.Int("teams", 30, "Number of teams in the large monorepo")
+	monorepoImages = flag.Int("own-images", 4, "Number of images that each team in the large monorepo runs besides the sidecar")
 )
 
 // monorepo has a Kustomize base for each team, and an overlay for its staging and its production. All teams run one sidecar.
@@ -139,7 +148,11 @@ func (m *monorepo) awaitOpen(ctx context.Context, count int) {
 	}
 	for end := clock.Now().Add(12 * time.Hour); countOpen() < count || m.isScanning(ctx); {
 		Expect(clock.Now()).To(BeTemporally("<", end), "%d of %d pull requests are open", countOpen(), count)
-		m.pass(ctx, maxScanStep, maxScanStep)
+		step := time.Minute
+		if m.isScanning(ctx) {
+			step = maxScanStep
+		}
+		m.pass(ctx, step, step)
 	}
 	Expect(countOpen()).To(Equal(count))
 }
@@ -183,6 +196,17 @@ func (m *monorepo) listWaiting(ctx context.Context) sets.Set[client.ObjectKey] {
 	return waiting
 }
 
+// readCPUTime includes the fake servers and the spec itself, but not the renderer or the API server.
+func readCPUTime() time.Duration {
+	var usage syscall.Rusage
+	Expect(syscall.Getrusage(syscall.RUSAGE_SELF, &usage)).To(Succeed())
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+}
+
+func countReconciliations() int {
+	return int(suite.Sum(metrics.Registry, "controller_runtime_reconcile_total"))
+}
+
 // measure adds the expense of an event to the report.
 func (m *monorepo) measure(ctx context.Context, name string, event func()) expense {
 	By(name)
@@ -190,9 +214,11 @@ func (m *monorepo) measure(ctx context.Context, name string, event func()) expen
 	requests.Reset()
 	m.lists.Store(0)
 	git, gitWrites, rendered := m.git.Requests(), m.git.Writes(), renderer.Count()
+	cpuTime, reconciliations := readCPUTime(), countReconciliations()
 
 	event()
 
+	cpuTime, reconciliations = readCPUTime()-cpuTime, countReconciliations()-reconciliations
 	e := expense{
 		api: kube.Counts{}, git: m.git.Requests() - git, gitWrites: m.git.Writes() - gitWrites, lists: int(m.lists.Load()),
 		rendered: int(renderer.Count() - rendered),
@@ -208,12 +234,18 @@ func (m *monorepo) measure(ctx context.Context, name string, event func()) expen
 	e.statusWrites = e.api["update imageupdates/status"] + e.api["patch imageupdates/status"]
 
 	AddReportEntry(name, fmt.Sprintf("API server: %d, of which %d write an ImageUpdate's status; Git: %d, of which %d write and %d list "+
-		"pull requests; renderings: %d\n%v", e.api.Total(), e.statusWrites, e.git, e.gitWrites, e.lists, e.rendered, e.api))
+		"pull requests; renderings: %d; reconciliations: %d; CPU time: %.1f s\n%v",
+		e.api.Total(), e.statusWrites, e.git, e.gitWrites, e.lists, e.rendered, reconciliations, cpuTime.Seconds(), e.api))
 	return e
 }
 
-var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), func(ctx SpecContext, teams, ownImages int) {
+var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), func(ctx SpecContext, teamCount, imageCount *int) {
 	const poll = 15 * time.Minute
+	teams, ownImages, start := *teamCount, *imageCount, clock.Now()
+	open := teams * min(2, 1+ownImages) // staging needs an image of its own for a second pull request
+
+	SetDefaultEventuallyTimeout(busyTimeout * time.Duration(1+teams/60)) // the manager settles only after it has searched all images
+	DeferCleanup(SetDefaultEventuallyTimeout, busyTimeout)
 	m := newMonorepo(ctx)
 
 	running.Stop()
@@ -245,11 +277,15 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	m.pass(ctx, time.Hour, time.Hour) // 30 teams have used up this hour's pace
 	mergePatch(ctx, &candorv1alpha1.OperatingPolicy{Name: candorv1alpha1.OperatingPolicyName}, `{"spec": {"pullRequestRateLimit": {"maxPullRequests": 1000}}}`)
 	mergePatch(ctx, m.policy.DeepCopy(), `{"spec": {"fixes": {"pullRequestBudget": {"maxPullRequests": 2}}}}`)
-	m.awaitOpen(ctx, 2*teams)
+	m.awaitOpen(ctx, open)
 
 	// The periodic searches are six hours apart. One long step makes them due, so that none falls into the next events.
 	rest := clock.Now().Truncate(6 * time.Hour).Add(12*time.Hour + poll).Sub(clock.Now())
+	if clock.Since(start)+rest > 20*time.Hour { // hundreds of teams take so long that the daily scans must be due too
+		rest += 6 * time.Hour
+	}
 	m.pass(ctx, rest, rest)
+	m.awaitOpen(ctx, open)
 	m.pass(ctx, poll, 5*time.Minute)
 
 	idle := m.measure(ctx, "Idle hour", func() { m.pass(ctx, time.Hour, 5*time.Minute) })
@@ -282,7 +318,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 
 	Expect(followed.lists).To(BeNumerically("<=", teams+8+teams/2), "each searches for its own branch, and shares the other lists")
 	Expect(idle.rendered + idle.gitWrites).To(BeZero())
-	Expect(idle.checkWrites()).To(BeNumerically("<=", 6*2*teams), "only the tags of the ready pull requests are confirmed")
+	Expect(idle.checkWrites()).To(BeNumerically("<=", 6*open), "only the tags of the ready pull requests are confirmed")
 
 	Expect(unrelated.rendered).To(BeZero())
 	Expect(unrelated.git - round.git).To(BeNumerically("<=", 10))
@@ -301,4 +337,4 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	searched := slices.Concat(idle.waiting, round.waiting, unrelated.waiting, overlay.waiting, resumed.waiting, rescanned.waiting)
 	Expect(sets.New(searched...)).To(HaveLen(len(searched)), "a waiting proposal is written once a day, after its search")
 	Expect(len(searched)).To(BeNumerically("<=", m.listWaiting(ctx).Len()/2), "these events cover less than a sixth of a day")
-}, Entry("for two teams", 2, 1), Entry("for 30 teams", Label("long"), 30, 4))
+}, Entry("for two teams", new(2), new(1)), Entry("for many teams", Label("long"), monorepoTeams, monorepoImages))
