@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"time"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
@@ -29,7 +28,8 @@ func stateOf(o *origin.Origin) chartupdate.ReleaseState {
 }
 
 // hasReleaseChanged reports whether the origin of an image that a chart sets differs from that of the latest search.
-func (r *Reconciler) hasReleaseChanged(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
+func (r *Reconciler) hasReleaseChanged(ctx context.Context, p *progress) (bool, error) {
+	u := p.u
 	if !isSetByChart(u) {
 		return false, nil
 	}
@@ -38,7 +38,7 @@ func (r *Reconciler) hasReleaseChanged(ctx context.Context, u *candorv1alpha1.Im
 	if _, isConfirmed := r.origins.Get(key); isConfirmed {
 		return false, nil
 	}
-	deployment, err := r.Origins.Find(ctx, u)
+	deployment, err := r.findDeployment(ctx, p)
 	if err != nil {
 		return false, err
 	}

@@ -56,7 +56,7 @@ func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
 	}
 	// A change to another image can be an upgrade of the release.
 	haveEntriesChanged, entriesErr := r.releases.trackEntries(ctx, u)
-	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, u)
+	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, p)
 	isDue := haveEntriesChanged || hasReleaseChanged || isSearchDue(u, p.settings, now) || chartupdate.HasGitRecovered(&u.Status)
 	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
 		return err
