@@ -52,8 +52,7 @@ func (r *recipient) addAlarms(p *Plan) {
 
 	updates := r.listUpdatesWithRollouts()
 	// Right after an upgrade, the imageupdate controller has yet to find out whether a workload is down, and whether it is in staging.
-	// After a merged revert, the status calls the merge reverted only once the previous image is scanned again.
-	alarms := slices.DeleteFunc(rollout.ListAlarms(updates...), func(a rollout.Alarm) bool { return a.Rollout.Staging == nil || nextstep.HasGoneBack(a) })
+	alarms := slices.DeleteFunc(rollout.ListAlarms(updates...), func(a rollout.Alarm) bool { return a.Rollout.Staging == nil })
 	current := r.foldAlarms(alarms)
 
 	var raised, ended []sinkformat.Alarm

@@ -203,7 +203,7 @@ func MayCauseMessage(before, after *candorv1alpha1.ImageUpdate, now time.Time) b
 func summarizeFailures(u *candorv1alpha1.ImageUpdate) []string {
 	var failures []string
 	for _, a := range rollout.ListAlarms(u) {
-		failures = append(failures, fmt.Sprint(a.Alarm, nextstep.FindRevert(a), nextstep.HasGoneBack(a)))
+		failures = append(failures, fmt.Sprint(a.Alarm, nextstep.FindRevert(a)))
 	}
 	for i := range u.Status.Candidates {
 		if c := &u.Status.Candidates[i]; imageupdate.HasBadRollout(c) {

@@ -269,9 +269,9 @@ func (s *subject) checksTime() time.Time {
 	return s.checks.StartTime.Add(checksStartTime)
 }
 
-// findEarliestTime returns zero if no time holds the merge back.
+// findEarliestTime returns zero if no time holds the merge back. It omits the hour without checks, because one can pass at any time.
 func (s *subject) findEarliestTime() metav1.Time {
-	earliest := s.schedule.FirstMatch(slices.MaxFunc([]time.Time{s.Now, s.checksTime()}, time.Time.Compare))
+	earliest := s.schedule.FirstMatch(slices.MaxFunc([]time.Time{s.Now, s.checks.StartTime.Add(checksSettleTime)}, time.Time.Compare))
 	if !earliest.After(s.Now) {
 		return metav1.Time{}
 	}

@@ -137,7 +137,7 @@ func pendingFor(age time.Duration) change {
 }
 
 var aboutServers = []situation{
-	{"Renovate 2201: CI has not started", checksAre(5*time.Minute, checks{}), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-05T10:55:00Z")},
+	{"Renovate 2201: CI has not started", checksAre(5*time.Minute, checks{}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"Renovate 46236: the pipeline is that of the previous commit", func(f *fixture) { f.checks().Commit = "previous" }, waitsFor(candorv1alpha1.MergeChecks)},
 	{"Gitea 39214: the check fails after a rebase", checksAre(2*time.Hour, checks{Failed: "test"}), waitsFor(candorv1alpha1.MergeChecks)},
 	{"automerge-action 90: an optional check still runs", checksAre(2*time.Hour, checks{Passed: true, PendingTime: ago(time.Hour)}), waitsFor(candorv1alpha1.MergeChecks)},
@@ -313,7 +313,7 @@ var aboutTime = []situation{
 	{"the last second on Thursday", at("2027-01-07T14:59:59Z"), mergesNow},
 	{"three o'clock on Thursday", at("2027-01-07T15:00:00Z"), waitsUntil(candorv1alpha1.MergeSchedule, "2027-01-11T09:00:00Z")},
 	{"staging on a Sunday", all(inStaging, at("2027-01-10T12:00:00Z")), waitsUntil(candorv1alpha1.MergeSchedule, "2027-01-11T09:00:00Z")},
-	{"the hour without checks ends after three", all(at("2027-01-05T14:30:00Z"), checksAre(-4*time.Hour-15*time.Minute, checks{})), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-06T09:00:00Z")},
+	{"a commit appears a minute before three", all(at("2027-01-05T14:59:00Z"), checksAre(-4*time.Hour-59*time.Minute, checks{})), waitsUntil(candorv1alpha1.MergeChecks, "2027-01-06T09:00:00Z")},
 	{"Berlin before summer time", all(schedule("", "Europe/Berlin"), at("2027-03-25T14:00:00Z")), waitsUntil(candorv1alpha1.MergeSchedule, "2027-03-29T07:00:00Z")},
 	{"Berlin in summer time", all(schedule("", "Europe/Berlin"), at("2027-03-29T07:00:00Z")), mergesNow},
 	{"Berlin after summer time", all(schedule("", "Europe/Berlin"), at("2027-11-01T07:30:00Z")), waitsUntil(candorv1alpha1.MergeSchedule, "2027-11-01T08:00:00Z")},

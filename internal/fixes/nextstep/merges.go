@@ -67,12 +67,6 @@ func FindRevert(a rollout.Alarm) string {
 	return ""
 }
 
-// HasGoneBack reports whether both Git and the workload have left an Alarm's version, which Candor had merged.
-func HasGoneBack(a rollout.Alarm) bool {
-	m := merge.FindMerge(a.Update, a.Rollout)
-	return m != nil && m.RevertState == candorv1alpha1.PullRequestMerged && !a.Rollout.EndTime.IsZero() && !a.Down && a.StuckPod == ""
-}
-
 // describeRevert returns the way back from one of Candor's own merges, or nothing unless its pull request is open or merged.
 func describeRevert(m *candorv1alpha1.AutomaticMerge) Sentences {
 	switch {

@@ -90,6 +90,9 @@ func isExempt(u *candorv1alpha1.ImageUpdate, earlier []candorv1alpha1.PullReques
 	if !recordOf(u).MergePlan.IsByCandor() && imageupdate.StagingStateOf(u.Status.Offer()) != candorv1alpha1.StagingProven {
 		return false
 	}
+	if len(earlier) < maxExemptAttempts { // the queue asks for each of its claims, and a hash takes time
+		return true
+	}
 
 	release := releaseOf(u)
 	repeats := slices.DeleteFunc(slices.Clone(earlier), func(a candorv1alpha1.PullRequestAttempt) bool { return releaseIn(a) != release })

@@ -33,6 +33,7 @@ type position struct {
 	settings func() *imageupdate.Settings
 	// isCounted is true if the limits already count the ImageUpdate, so it can have room where others have none.
 	isCounted bool
+	isExempt  bool
 }
 
 // Sort prepares q for the checks of many proposals.
@@ -62,6 +63,7 @@ func (q Queue) sortPositions() []position {
 				claim:     c,
 				settings:  sync.OnceValue(func() *imageupdate.Settings { return q.SettingsFor(u.Namespace) }),
 				isCounted: HoldsPlace(u.Status.PullRequest) || FindReservation(q.Operating, u, q.Now) != nil,
+				isExempt:  isExempt(u, nil),
 			})
 		}
 	}
@@ -125,7 +127,13 @@ func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, se
 	own := q.claimOfProposal(u)
 	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	fullNamespaces := sets.New[string]()
+	hasDefaultLimit, isOwnExempt := !q.Operating.Spec.PullRequestRateLimit.HasLimit(), isExempt(u, nil)
+
 	for _, other := range q.listAhead(own) {
+		// Only the cluster's limit connects two namespaces, and its default skips an exempt pull request.
+		if hasDefaultLimit && other.update.Namespace != u.Namespace && (isOwnExempt || other.isExempt) {
+			continue
+		}
 		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {
 			continue
 		}

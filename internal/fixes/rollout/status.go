@@ -50,7 +50,14 @@ func awaitsRevert(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) bool
 		return false
 	}
 	merged, isMerged := findMerged(u)
-	return isMerged && merged.isSame(releaseOf(r)) && HasGoneBack(u, r)
+	if !isMerged || !merged.isSame(releaseOf(r)) {
+		return false
+	}
+
+	// The record shows a revert only once the previous image is scanned again.
+	m := u.Status.PullRequest.AutomaticMerge
+	hasMergedRevert := m != nil && m.Version == r.Version() && m.RevertState == candorv1alpha1.PullRequestMerged
+	return !hasMergedRevert && HasGoneBack(u, r)
 }
 
 // HasGoneBack reports whether the container of an ended rollout has u's image again.

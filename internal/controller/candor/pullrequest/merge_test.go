@@ -298,6 +298,27 @@ func TestAPersonsMergeGetsNoPullRequestThatGoesBack(t *testing.T) {
 	f.Expect(u.Status.PullRequestHistory).To(HaveEach(HaveField("Automatic", false)))
 }
 
+func TestARevertForAnotherNamespaceCountsBeforeItIsDeployed(t *testing.T) {
+	for _, isReverted := range []bool{false, true} {
+		f := newFixture(t)
+		f.enableMerges()
+		f.git.Commit("main", map[string]string{"copy.yaml": deployment("copy", "copy:1.0.0")})
+		web := f.openToMerge("web")
+		f.expectMerged(web, time.Hour)
+		f.recordRollout(web, candorv1alpha1.RolloutRunning)
+
+		u := f.addUpdate("shop", "copy") // the same digest under another name
+		f.judge(u, *web.Status.Proposal)
+		f.expect(u, 0, "PullRequestOpen")
+		if isReverted {
+			f.git.Commit("main", files)
+		}
+
+		f.tend(u, time.Hour)
+		f.Expect(f.git.PullRequests()[1].MergedByAPI).To(Equal(!isReverted))
+	}
+}
+
 // newCluster returns a fixture for a named cluster that deploys one directory, and follows the cluster "staging".
 func newCluster(t *testing.T, git *gitserver.Server, name, directory, schedule string) *fixture {
 	f := newFixture(t)

@@ -15,8 +15,10 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"k8s.io/apimachinery/pkg/api/equality"
 )
 
@@ -123,23 +125,62 @@ func (c *check) openRevert(ctx context.Context, git *gitaccess.Session, branch s
 	})
 }
 
-// restoreFiles needs no rendering, so a chart repository that is down does not hold up the way back.
-func restoreFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]forge.ChangedFile, error) {
+// mergedFile is a file that one of Candor's merges has changed.
+type mergedFile struct {
+	file              forge.File
+	original, current []byte
+	changes           []manifest.LineChange
+}
+
+func readMergedFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]mergedFile, error) {
 	changes, before, now := manifest.ParseDiff(m.Diff), git.TreeAt(m.BaseCommit), git.Tree()
 
-	var files []forge.ChangedFile
-	for _, file := range slices.Sorted(maps.Keys(changes)) {
-		original, originalErr := before.Find(ctx, file)
-		current, err := now.Find(ctx, file)
+	var files []mergedFile
+	for _, name := range slices.Sorted(maps.Keys(changes)) {
+		original, originalErr := before.Find(ctx, name)
+		current, err := now.Find(ctx, name)
 		if err := cmp.Or(originalErr, err); err != nil {
 			return nil, err
 		}
+		files = append(files, mergedFile{now.File(name), original, current, changes[name]})
+	}
+	return files, nil
+}
 
-		restored, isRestored := manifest.Restore(original, current, changes[file])
+// restoreFiles needs no rendering, so a chart repository that is down does not hold up the way back.
+func restoreFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]forge.ChangedFile, error) {
+	merged, err := readMergedFiles(ctx, git, m)
+	if err != nil {
+		return nil, err
+	}
+
+	var files []forge.ChangedFile
+	for _, f := range merged {
+		restored, isRestored := manifest.Restore(f.original, f.current, f.changes)
 		if !isRestored {
 			return nil, errChangedSince
 		}
-		files = append(files, forge.ChangedFile{File: now.File(file), Content: restored})
+		files = append(files, forge.ChangedFile{File: f.file, Content: restored})
 	}
 	return files, nil
+}
+
+// checkEarlierMerges returns a fault if a user has reverted the release for another namespace. The cluster shows that only once the
+// revert is deployed.
+func (c *check) checkEarlierMerges(ctx context.Context) error {
+	facts := c.surroundings
+	facts.Update = c.withRecord()
+
+	for _, m := range merge.ListEarlier(facts) {
+		files, err := readMergedFiles(ctx, c.git, m)
+		if err != nil && !forge.IsNotFound(err) { // a rewritten history can lack the commit
+			return c.git.Explain("read branch "+c.git.Base, err)
+		}
+
+		if slices.ContainsFunc(files, func(f mergedFile) bool { return manifest.IsUndone(f.original, f.current, f.changes) }) {
+			return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
+				"Candor does not merge pull request %s, because a user has reverted this version for another namespace. Deploy that revert.", c.record.URL)
+		}
+	}
+	return nil
 }
