@@ -140,6 +140,12 @@ func (f fakeFleet) llmStats(ctx context.Context) llmserver.Stats {
 type sinkMessage struct {
 	Events  []sinkformat.Event
 	Entries []sinkformat.EntryChange
+	Alarms  []sinkAlarm
+}
+
+type sinkAlarm struct {
+	State, Summary string
+	Resource       sinkformat.Resource
 }
 
 // messages returns the notifications that the server has received, oldest first.

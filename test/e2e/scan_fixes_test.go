@@ -240,7 +240,12 @@ func expectPullRequest(ctx context.Context, repository *gitea.Repository, namesp
 		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", title),
 		HaveField("URL", update.Status.PullRequest.URL), HaveField("Body", And(ContainSubstring("CVE-2098-1001"), ContainSubstring("CVE-2098-1002"),
 			ContainSubstring(update.Status.Origin.Namespace+"/"+overlay))))))
-	Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)).To(Equal(lines))
+	Expect(changedLines(repository, number)).To(Equal(lines))
+}
+
+// changedLines returns the lines of a pull request's diff that name a file, or that are removed or added.
+func changedLines(repository *gitea.Repository, number int64) []string {
+	return regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)
 }
 
 // pushLargeImage is like pushImage, but the scan takes longer than Trivy waits for the lock of its cache.
