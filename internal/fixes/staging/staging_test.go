@@ -671,3 +671,27 @@ func TestAnotherToolsPullRequestIsSharedOnlyIfItSetsOneValue(t *testing.T) {
 		NewWithT(t).Expect(stateOf(u)).To(Equal(want))
 	}
 }
+
+func TestTheLastLookFindsOnlyTroubleThatTheTrialLacks(t *testing.T) {
+	restartedAt := func(d time.Duration) func(*corev1.ContainerStatus) {
+		return func(s *corev1.ContainerStatus) { s.RestartCount, s.State.Running.StartedAt = 3, at(d) }
+	}
+
+	for name, test := range map[string]struct {
+		change func(*corev1.ContainerStatus)
+		want   bool
+	}{
+		"the Pod works":               {func(*corev1.ContainerStatus) {}, false},
+		"the Pod is not ready":        {func(s *corev1.ContainerStatus) { s.Ready = false }, true},
+		"it has crashed just now":     {restartedAt(-time.Minute), true},
+		"it crashed before the trial": {restartedAt(-48 * hour), false},
+		"its image is not pulled yet": {func(s *corev1.ContainerStatus) { s.Ready, s.ImageID = false, "" }, false},
+	} {
+		u, pod := newUpdate("production"), newPod("shop/web:1.0.1", "sha256:1.0.1")
+		c := &u.Status.Candidates[0]
+		c.StagingResult = &candorv1alpha1.StagingResult{State: candorv1alpha1.StagingProven, Trial: candorv1alpha1.Trial{StartTime: at(-25 * hour)}}
+		test.change(&pod.Status.ContainerStatuses[0])
+
+		NewWithT(t).Expect(Facts{After: bySelector, Now: now, Surveys: surveyOf(pod)}.HasTrouble(u, c)).To(Equal(test.want), name)
+	}
+}
