@@ -33,7 +33,7 @@ import (
 
 var (
 	monorepoTeams  = flag.Int("teams", 30, "Number of teams in the large monorepo")
-	monorepoImages = flag.Int("own-images", 4, "Number of images that each team in the large monorepo runs besides the sidecar")
+	monorepoImages = flag.Int("own-images", 4, "Number of images that each team in the large monorepo runs besides the sidecar; at least 1")
 )
 
 // monorepo has a Kustomize base for each team, and an overlay for its staging and its production. All teams run one sidecar.
@@ -242,7 +242,6 @@ func (m *monorepo) measure(ctx context.Context, name string, event func()) expen
 var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), func(ctx SpecContext, teamCount, imageCount *int) {
 	const poll = 15 * time.Minute
 	teams, ownImages, start := *teamCount, *imageCount, clock.Now()
-	open := teams * min(2, 1+ownImages) // staging needs an image of its own for a second pull request
 
 	SetDefaultEventuallyTimeout(busyTimeout * time.Duration(1+teams/60)) // the manager settles only after it has searched all images
 	DeferCleanup(SetDefaultEventuallyTimeout, busyTimeout)
@@ -277,7 +276,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 	m.pass(ctx, time.Hour, time.Hour) // 30 teams have used up this hour's pace
 	mergePatch(ctx, &candorv1alpha1.OperatingPolicy{Name: candorv1alpha1.OperatingPolicyName}, `{"spec": {"pullRequestRateLimit": {"maxPullRequests": 1000}}}`)
 	mergePatch(ctx, m.policy.DeepCopy(), `{"spec": {"fixes": {"pullRequestBudget": {"maxPullRequests": 2}}}}`)
-	m.awaitOpen(ctx, open)
+	m.awaitOpen(ctx, 2*teams)
 
 	// The periodic searches are six hours apart. One long step makes them due, so that none falls into the next events.
 	rest := clock.Now().Truncate(6 * time.Hour).Add(12*time.Hour + poll).Sub(clock.Now())
@@ -285,7 +284,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 		rest += 6 * time.Hour
 	}
 	m.pass(ctx, rest, rest)
-	m.awaitOpen(ctx, open)
+	m.awaitOpen(ctx, 2*teams)
 	m.pass(ctx, poll, 5*time.Minute)
 
 	idle := m.measure(ctx, "Idle hour", func() { m.pass(ctx, time.Hour, 5*time.Minute) })
@@ -318,7 +317,7 @@ var _ = DescribeTable("A monorepo costs what has changed", Label("scenario"), fu
 
 	Expect(followed.lists).To(BeNumerically("<=", teams+8+teams/2), "each searches for its own branch, and shares the other lists")
 	Expect(idle.rendered + idle.gitWrites).To(BeZero())
-	Expect(idle.checkWrites()).To(BeNumerically("<=", 6*open), "only the tags of the ready pull requests are confirmed")
+	Expect(idle.checkWrites()).To(BeNumerically("<=", 6*2*teams), "only the tags of the ready pull requests are confirmed")
 
 	Expect(unrelated.rendered).To(BeZero())
 	Expect(unrelated.git - round.git).To(BeNumerically("<=", 10))
