@@ -165,7 +165,7 @@ var waits = []condition{
 		isUnmet: hasInNamespace(broken),
 	},
 	{
-		reason: candorv1alpha1.MergeChecks, clause: "once its checks have passed, or after an hour without checks",
+		reason: candorv1alpha1.MergeChecks, clause: "once its commit is two minutes old and has passed its checks, or after an hour without checks",
 		isUnmet: func(s *subject) bool {
 			return s.checks.StartTime.IsZero() || s.checks.Failed != "" || !s.checks.PendingTime.IsZero() || s.Now.Before(s.checksTime())
 		},
@@ -299,6 +299,14 @@ func Explain(plan *candorv1alpha1.MergePlan) string {
 		return "later"
 	}
 	return "of the reason in the ImageUpdate's status.pullRequest.mergePlan"
+}
+
+// DescribeMerger returns the end of a sentence about the record's merged pull request.
+func DescribeMerger(r *candorv1alpha1.PullRequestStatus) string {
+	if r.AutomaticMerge != nil && r.AutomaticMerge.URL == r.URL {
+		return "was merged by Candor."
+	}
+	return "was merged."
 }
 
 // ExplainHold returns the server's reason and its remedy, if that is what decides the record's plan.

@@ -115,7 +115,8 @@ func describeWorkload(a rollout.Alarm) Sentences {
 func describeWayBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) Sentences {
 	url := FindCause(rollout.NewAlarm(u, r))
 	isMergeKnown := url != "" && isMerged(u)
-	revert := describeRevert(merge.FindMerge(u, r))
+	automatic := merge.FindMerge(u, r)
+	revert := describeRevert(automatic)
 
 	switch {
 	case r.StuckPod != "":
@@ -131,6 +132,8 @@ func describeWayBack(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) S
 		return say(RoleAction, own("The previous version fails too, so look for the cause before you revert "), linkTo(url), own("."))
 	case rollout.FailsWithBothVersions(r):
 		return say(RoleAction, own("The previous version fails too, so look for the cause before you go back."))
+	case automatic != nil && automatic.RevertState == "":
+		return say(RoleAction, own("Look for Candor's pull request that goes back. If none opens within a minute, revert "), linkTo(automatic.URL), own("."))
 	case r.State != candorv1alpha1.RolloutFailed && isMergeKnown:
 		return say(RoleAction, own(helpRollout+" If the cause lasts, revert "), linkTo(url), own("."))
 	case r.State != candorv1alpha1.RolloutFailed:

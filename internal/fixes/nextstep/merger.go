@@ -97,11 +97,6 @@ func (s Step) withCandorsMerge(u *candorv1alpha1.ImageUpdate) Step {
 		s.lead = slices.Concat(
 			sayAbout(pr, "If ", " repairs the previous update, merge it yourself."),
 			describeRevert(merge.FindMerge(u, problem)), describePause(u.Namespace, "until that update works or is undone."))
-	case plan.Reason == candorv1alpha1.MergePaused && len(u.Status.FailingWorkloads) > 0:
-		s.State, s.Reason = NeedsPerson, ReasonMergesPaused
-		s.lead = slices.Concat(
-			say(RoleAction, own("Repair "), quote(u.Status.FailingWorkloads[0]), own(", which fails with the running version.")),
-			sayAbout(pr, "Candor then merges ", ". If that update is the repair, merge it yourself."))
 	case plan.Reason == candorv1alpha1.MergePaused:
 		s.State, s.Reason = Waiting, ReasonAutomaticMerge
 		s.lead = slices.Concat(

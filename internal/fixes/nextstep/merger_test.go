@@ -79,9 +79,6 @@ func TestEachStepOfAPullRequestSaysWhoMerges(t *testing.T) {
 			plan: paused, status: crash, record: "automaticMerge: {url: OLD, version: v1, confirmed: true, revertURL: BACK, revertState: Open}",
 			states: "NeedsPerson MergesPaused Candor", step: "has failed .* If URL .* merge it yourself. To go back, merge BACK.* has paused",
 		},
-		"a workload that fails already": {
-			plan: paused, status: "failingWorkloads: [Deployment/web], ", states: "NeedsPerson MergesPaused Candor", step: "^Repair Deployment/web, .* Candor then merges URL",
-		},
 		"a request for changes": {
 			plan: notReady, record: "caveat: ChangesRequested", states: "NeedsPerson ChangesRequested Candor", step: "^Settle the request .*" + later,
 		},

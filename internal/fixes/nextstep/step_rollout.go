@@ -8,6 +8,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/obstacle"
 )
 
@@ -48,7 +49,7 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	switch {
 	case isMerged(u):
 		step.merged = u.Status.PullRequest.URL
-		step.body = say(RoleAction, own("Pull request "), linkTo(step.merged), own(" was merged."))
+		step.body = say(RoleAction, own("Pull request "), linkTo(step.merged), own(" "+merge.DescribeMerger(u.Status.PullRequest)))
 		if m := u.Status.PullRequest.AutomaticMerge; m != nil && m.URL == step.merged {
 			step.Merger = candorv1alpha1.MergerCandor
 			step.body = say(RoleAction, own("Candor merged "), linkTo(step.merged), own("."))

@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -77,6 +78,9 @@ func (f Facts) reportRecord() Decision {
 		}}
 	}
 
+	if f.Record.State == candorv1alpha1.PullRequestMerged {
+		ending.text = merge.DescribeMerger(&f.Record)
+	}
 	if verdict := f.describeLostSupport(); f.Record.State == candorv1alpha1.PullRequestClosed && verdict != "" {
 		ending.text = "was closed, because a scan no longer supports the update. " + verdict
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/merge"
+	"github.com/candor-dev/candor/internal/fixes/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -70,12 +71,17 @@ func RevertTitle(f Facts) string {
 // RevertBody names no vulnerability, so it suits any repository.
 func RevertBody(f Facts, owner string) string {
 	m := f.Record.AutomaticMerge
-	return fmt.Sprintf("**A workload in namespace %s has failed with %s, or is down with it.** Candor merged that version with %s at %s.\n\n"+
+	var problem string
+	if r := rollout.FindAlarm(f.Update); r != nil && r.Cause != "" { // otherwise, another image of the release has the alarm
+		problem = " For " + code(r.Container.Kind+"/"+r.Container.Name) + ", the cause is that " + rollout.DescribeCause(r.Cause) + "."
+	}
+
+	return fmt.Sprintf("**Namespace %s does not work with %s.**%s Candor merged that version with %s at %s.\n\n"+
 		"This pull request restores the previous version, and with it the vulnerabilities that the update removed. "+
 		"**Before you merge it, check that the new version has not changed its data.**\n\n"+
 		"Candor never merges this pull request, and closes it if the workload recovers. Until the failure ends, Candor merges nothing else "+
 		"into the namespace.\n\n%s",
-		code(f.Update.Namespace), code(m.Version), m.URL, m.Time.UTC().Format(imageupdate.MinuteLayout), ownerMarker(owner))
+		code(f.Update.Namespace), code(m.Version), problem, m.URL, m.Time.UTC().Format(imageupdate.MinuteLayout), ownerMarker(owner))
 }
 
 // ObserveRevert records the state of the revert.

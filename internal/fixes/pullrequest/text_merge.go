@@ -39,7 +39,9 @@ func (d Description) writeMerger(b *strings.Builder) {
 		return
 	case plan.IsByCandor():
 		b.WriteString("**Candor merges this pull request itself**, within the policy's schedule and after the checks and any required review")
-		if !plan.EarliestTime.IsZero() {
+		if plan.EarliestTime.IsZero() {
+			b.WriteString(", at the earliest two minutes after its commit")
+		} else {
 			b.WriteString(", at the earliest at " + plan.EarliestTime.UTC().Format(imageupdate.MinuteLayout))
 		}
 		b.WriteString(". To stop that, request changes, make it a draft, or close it. A comment does not stop it.")
@@ -70,7 +72,7 @@ func EvidenceComment(f Facts, head string) string {
 	if f.Surroundings.Settings.IsStaging {
 		evidence = append(evidence, "The namespace is staging.")
 	} else {
-		evidence = append(evidence, staging.DescribeRunning(f.own()))
+		evidence = append(evidence, staging.DescribeRunning(f.own()), "Candor has just read staging and the tag again.")
 	}
 
 	return fmt.Sprintf("Commit %s meets the conditions for an automatic merge.\n\n- %s\n\n%s",
