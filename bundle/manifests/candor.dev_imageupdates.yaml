@@ -2895,12 +2895,23 @@ spec:
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
+                      mergeAttempts:
+                        description: mergeAttempts is the number of Candor's requests
+                          to merge the commit.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
                       passed:
                         description: passed is true if at least one check has succeeded.
                         type: boolean
-                      pending:
-                        description: pending is true if a check has not ended.
-                        type: boolean
+                      pendingTime:
+                        description: pendingTime is the time since which Candor has
+                          seen a check that has not ended. This field is unset if
+                          all have ended.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
                       startTime:
                         description: startTime is the time when Candor first saw the
                           commit.
@@ -3133,9 +3144,9 @@ spec:
                       reason:
                         description: |-
                           reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
-                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Refused,
-                          ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server, Schedule, Previous,
-                          Canary, Confirming or Due.
+                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
+                          AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server,
+                          Schedule, Previous, Canary, Confirming or Due.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -3497,8 +3508,8 @@ spec:
                     maxLength: 64
                     type: string
                   risk:
-                    description: risk is Unverified, OtherNamespaces, OtherClusters,
-                      VolumeClaim, NoProbe or None. It is set only if the policy has
+                    description: |-
+                      risk is Unverified, OtherNamespaces, OtherClusters, VolumeClaim, NoProbe, Unfollowed or None. It is set only if the policy has
                       fixes.merge.
                     maxLength: 64
                     type: string
@@ -3637,6 +3648,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  troubleInStaging:
+                    description: troubleInStaging is true if those Pods have crashed
+                      with the version, or do not work with it. Candor then does not
+                      merge.
+                    type: boolean
                 required:
                 - checkTime
                 type: object
