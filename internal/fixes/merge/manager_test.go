@@ -535,7 +535,7 @@ func (c *check) withRecord() *candorv1alpha1.ImageUpdate {
 }
 
 func (c *check) describe() {
-	c.pull().Body = pullrequest.Body(pullrequest.Description{Update: c.withRecord()})
+	c.pull().Body = pullrequest.Body(pullrequest.Description{Merge: c.Settings.Merge, Update: c.withRecord()})
 	c.refresh()
 }
 

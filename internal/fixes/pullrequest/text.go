@@ -94,6 +94,8 @@ type Description struct {
 	Explanation string
 	// Others lists the pull requests from users and other tools.
 	Others []Other
+	// Merge is the policy's fixes.merge. It can be nil.
+	Merge *candorv1alpha1.MergePolicy
 }
 
 // Body returns the description of a pull request in Markdown.

@@ -17,13 +17,14 @@ import (
 // mergerLine cannot match text from a report, which never starts a line.
 var mergerLine = regexp.MustCompile(`(?m)^<!-- candor merger \S* -->`)
 
-// mergerMarker is the same for all of Candor's waits, so that they cost no edit. It is empty without a plan.
-func mergerMarker(plan *candorv1alpha1.MergePlan) string {
+// mergerMarker is the same for all of Candor's waits, so that they cost no edit. Another schedule changes it, because the stated time
+// can then be wrong. It is empty without a plan or a policy.
+func mergerMarker(plan *candorv1alpha1.MergePlan, policy *candorv1alpha1.MergePolicy) string {
 	switch {
-	case plan == nil:
+	case plan == nil || policy == nil:
 		return ""
 	case plan.IsByCandor():
-		return "<!-- candor merger Candor -->"
+		return "<!-- candor merger Candor-" + Hash(policy.Schedule, policy.TimeZone) + " -->"
 	default:
 		return "<!-- candor merger " + string(plan.Reason) + " -->"
 	}
@@ -51,7 +52,7 @@ func (d Description) writeMerger(b *strings.Builder) {
 			b.WriteString(" " + code(hold))
 		}
 	}
-	b.WriteString("\n\n" + mergerMarker(plan) + "\n\n")
+	b.WriteString("\n\n" + mergerMarker(plan, d.Merge) + "\n\n")
 }
 
 // EvidenceMarker ends the result of EvidenceComment.

@@ -39,15 +39,15 @@ func TestADescriptionStatesEachReasonForAReview(t *testing.T) {
 	} {
 		g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
 		before := describe(f)
-		g.Expect(HasOutdatedNotes(f.Update, f.Record, before)).To(BeFalse())
+		g.Expect(HasOutdatedNotes(f, before)).To(BeFalse())
 
 		apply(&f)
-		g.Expect(HasOutdatedNotes(f.Update, f.Record, before)).To(BeTrue(), want)
+		g.Expect(HasOutdatedNotes(f, before)).To(BeTrue(), want)
 		g.Expect(describe(f)).To(And(HavePrefix("**Review"), ContainSubstring(want)))
-		g.Expect(HasOutdatedNotes(f.Update, f.Record, describe(f))).To(BeFalse(), want)
+		g.Expect(HasOutdatedNotes(f, describe(f))).To(BeFalse(), want)
 
 		without := newFacts(candorv1alpha1.PullRequestOpen)
-		g.Expect(HasOutdatedNotes(without.Update, without.Record, describe(f))).To(BeTrue(), "the objection has ended")
+		g.Expect(HasOutdatedNotes(without, describe(f))).To(BeTrue(), "the objection has ended")
 	}
 }
 
@@ -64,11 +64,11 @@ func TestTheCorrectedReleaseCostsOneEdit(t *testing.T) {
 	later.Verdict = candorv1alpha1.VerdictBetter
 	edited := describe(f)
 	g.Expect(edited).To(ContainSubstring("such as `1.0.6`, close this one"))
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, before)).To(BeTrue())
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+	g.Expect(HasOutdatedNotes(f, before)).To(BeTrue())
+	g.Expect(HasOutdatedNotes(f, edited)).To(BeFalse())
 
 	later.Verdict = ""
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse(), "during a rescan")
+	g.Expect(HasOutdatedNotes(f, edited)).To(BeFalse(), "during a rescan")
 }
 
 func TestACorrectedReleaseWithADoubtIsNotNamed(t *testing.T) {
@@ -81,8 +81,8 @@ func TestACorrectedReleaseWithADoubtIsNotNamed(t *testing.T) {
 	edited := describe(f)
 	g.Expect(edited).To(ContainSubstring("a later release, close this one"))
 	g.Expect(edited).NotTo(ContainSubstring("1.0.6"))
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, named)).To(BeTrue())
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+	g.Expect(HasOutdatedNotes(f, named)).To(BeTrue())
+	g.Expect(HasOutdatedNotes(f, edited)).To(BeFalse())
 }
 
 func TestASuccessElsewhereCostsOneEdit(t *testing.T) {
@@ -91,13 +91,13 @@ func TestASuccessElsewhereCostsOneEdit(t *testing.T) {
 
 	rolledOutElsewhere(candorv1alpha1.RolloutRunning, 1e9)(&f)
 	edited := describe(f)
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, before)).To(BeTrue())
+	g.Expect(HasOutdatedNotes(f, before)).To(BeTrue())
 	g.Expect(edited).To(ContainSubstring("at 2001-09-09 01:46 UTC"))
 
 	rolledOutElsewhere(candorv1alpha1.RolloutRunning, 2e9)(&f)
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+	g.Expect(HasOutdatedNotes(f, edited)).To(BeFalse())
 	f.Update.Status.Proposal.RolloutResult = nil
-	g.Expect(HasOutdatedNotes(f.Update, f.Record, edited)).To(BeFalse())
+	g.Expect(HasOutdatedNotes(f, edited)).To(BeFalse())
 }
 
 func TestAPullRequestThatAUserHasChangedGetsEachObjectionAndItsEndOnce(t *testing.T) {

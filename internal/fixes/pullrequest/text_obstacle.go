@@ -25,15 +25,16 @@ func obstacleMarker(u *candorv1alpha1.ImageUpdate) string {
 
 // HasOutdatedNotes reports whether the body of Candor's own pull request differs from the ImageUpdate's status in what no scan decides: the
 // obstacle, the objections, who merges, or the rollout in another namespace.
-func HasOutdatedNotes(u *candorv1alpha1.ImageUpdate, r Record, body string) bool {
+func HasOutdatedNotes(f Facts, body string) bool {
+	u, r := f.Update, f.Record
 	own, _ := splitBody(body)
 	lacksNews := lacksRunning(u, &r, own) || lacksCorrection(u, &r, own)
-	hasOtherMerger := mergerLine.FindString(own) != mergerMarker(r.MergePlan)
+	hasOtherMerger := mergerLine.FindString(own) != mergerMarker(r.MergePlan, f.Settings.Merge)
 	return obstacleLine.FindString(own) != obstacleMarker(u) || hasOutdatedObjections(u, &r, own) || lacksNews || hasOtherMerger
 }
 
 func (f Facts) mustReviseNotes() bool {
-	return !f.IsAudit && HasOutdatedNotes(f.Update, f.Record, f.Pull.Body)
+	return !f.IsAudit && HasOutdatedNotes(f, f.Pull.Body)
 }
 
 // writeRollout warns about the workloads that a merge may not reach.

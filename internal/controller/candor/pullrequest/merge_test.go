@@ -152,6 +152,22 @@ func TestAPersonStopsAMergeAtTheLastMoment(t *testing.T) {
 	}
 }
 
+func TestTheDescriptionFollowsTheScheduleButNotEachWait(t *testing.T) {
+	f := newFixture(t)
+	f.enableMerges()
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.Merge.Schedule = "" })
+	u := f.openToMerge("web") // on a Sunday
+
+	writes := f.git.Writes()
+	f.expectPlan(u, 2*time.Hour, "Candor", "Schedule")
+	f.Expect(f.git.Writes()).To(Equal(writes))
+	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("at the earliest at 2026-03-02 09:00 UTC"))
+
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.Merge.Schedule = "* 18 * * *" })
+	f.expectPlan(u, 0, "Candor", "Schedule")
+	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("at the earliest at 2026-03-01 18:00 UTC"))
+}
+
 func TestARequestForChangesEndsReadyToMergeUntilTheApproval(t *testing.T) {
 	f := newFixture(t)
 	u := f.openToMerge("web")
