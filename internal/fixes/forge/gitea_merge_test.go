@@ -15,6 +15,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/test/support/gitea"
+	"github.com/candor-dev/candor/test/support/slow"
 )
 
 // giteaFixture is a repository with one pull request of the user candor. The Owner is its administrator.
@@ -66,6 +67,7 @@ func (f *giteaFixture) protect(fields string) {
 }
 
 func TestMergesOnGitea(t *testing.T) {
+	slow.Scenario(t)
 	s := gitea.Start(t, "127.0.0.1:0")
 	token := s.CreateUser(t, "candor", "write:repository,write:issue")
 	count := 0

@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/test/support/slow"
 )
 
 // This file compares what Candor does with what has truly happened in the company.
@@ -160,6 +161,7 @@ func (m *monitor) countFixed(start, end time.Duration, matches func(*workload) b
 var seeds = flag.Uint64("seeds", 1, "number of companies to simulate")
 
 func TestRoutineFixesReachProductionWithoutAPerson(t *testing.T) {
+	slow.Scenario(t)
 	zone, err := time.LoadLocation("Europe/Berlin")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 
