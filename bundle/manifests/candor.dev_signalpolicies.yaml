@@ -485,12 +485,6 @@ spec:
                     - Minor
                     type: string
                 type: object
-                x-kubernetes-validations:
-                - fieldPath: .after
-                  message: name the staging namespaces or clusters, because merge
-                    depends on their proof
-                  reason: FieldValueRequired
-                  rule: '!has(self.merge) || has(self.after)'
               gitOpsRepo:
                 description: gitOpsRepo is the Git repository for pull requests. Candor
                   contacts it only if fixes.mode is PullRequest.

@@ -32,7 +32,6 @@ const (
 )
 
 // Fixes configures the search for images that remove vulnerabilities.
-// +kubebuilder:validation:XValidation:rule="!has(self.merge) || has(self.after)",fieldPath=".after",reason="FieldValueRequired",message="name the staging namespaces or clusters, because merge depends on their proof"
 type Fixes struct {
 	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
 	// ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
@@ -152,8 +151,6 @@ const DefaultGitSecret = "candor-git" //nolint:gosec // the name of a Secret
 // Secrets and its scan Jobs are in the policy's status.clusterResourceNamespace.
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'PullRequest' || has(self.repositories)",fieldPath=".repositories",reason="FieldValueRequired",message="list the repositories that Candor may change, such as github.com/shop/*, or set mode to Suggest"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.repositories) || self.repositories.all(r, r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))",fieldPath=".provider",reason="FieldValueRequired",message="set it to github, gitlab or gitea for a self-hosted server"
-// +kubebuilder:validation:XValidation:rule="!has(self.merge) || has(self.after)",fieldPath=".after",reason="FieldValueRequired",message="name the staging namespaces or clusters, because merge depends on their proof"
-// +kubebuilder:validation:XValidation:rule="!has(self.merge) || has(self.merge.namespaceSelector)",fieldPath=".merge.namespaceSelector",reason="FieldValueRequired",message="select the namespaces whose pull requests Candor may merge"
 type ClusterFixes struct {
 	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
 	// ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
@@ -227,5 +224,6 @@ type ClusterFixes struct {
 	// merge lets Candor merge its own routine pull requests. It requires after. If this field is unset, Candor merges nothing.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Merge routine fixes"
 	// +optional
+	// +kubebuilder:validation:XValidation:rule="has(self.namespaceSelector)",fieldPath=".namespaceSelector",reason="FieldValueRequired",message="select the namespaces whose pull requests Candor may merge"
 	Merge *MergePolicy `json:"merge,omitempty"`
 }

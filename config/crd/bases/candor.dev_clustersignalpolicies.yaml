@@ -345,6 +345,12 @@ spec:
                         maxLength: 64
                         type: string
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .namespaceSelector
+                      message: select the namespaces whose pull requests Candor may
+                        merge
+                      reason: FieldValueRequired
+                      rule: has(self.namespaceSelector)
                   mode:
                     description: |-
                       mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
@@ -529,15 +535,6 @@ spec:
                   reason: FieldValueRequired
                   rule: has(self.provider) || !has(self.repositories) || self.repositories.all(r,
                     r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))
-                - fieldPath: .after
-                  message: name the staging namespaces or clusters, because merge
-                    depends on their proof
-                  reason: FieldValueRequired
-                  rule: '!has(self.merge) || has(self.after)'
-                - fieldPath: .merge.namespaceSelector
-                  message: select the namespaces whose pull requests Candor may merge
-                  reason: FieldValueRequired
-                  rule: '!has(self.merge) || has(self.merge.namespaceSelector)'
               ignoreSuppressions:
                 description: |-
                   ignoreSuppressions makes Candor ignore namespaced Suppressions for the Findings that this policy selects.

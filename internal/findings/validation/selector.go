@@ -26,7 +26,7 @@ func PolicySelectors(p *candorv1alpha1.SignalPolicy) field.ErrorList {
 	if p.Spec.Fixes == nil {
 		return nil
 	}
-	return append(validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge)...)
+	return append(validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge, p.Spec.Fixes.After)...)
 }
 
 // ClusterPolicySelectors returns the errors in the selectors and the schedule of a ClusterSignalPolicy.
@@ -35,7 +35,7 @@ func ClusterPolicySelectors(p *candorv1alpha1.ClusterSignalPolicy) field.ErrorLi
 	if p.Spec.Fixes == nil {
 		return problems
 	}
-	return slices.Concat(problems, validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge))
+	return slices.Concat(problems, validateStaging(p.Spec.Fixes.After), validateMerge(p.Spec.Fixes.Merge, p.Spec.Fixes.After))
 }
 
 func validateStaging(after *candorv1alpha1.Staging) field.ErrorList {
@@ -45,13 +45,17 @@ func validateStaging(after *candorv1alpha1.Staging) field.ErrorList {
 	return validateSelector(after.NamespaceSelector, field.NewPath("spec", "fixes", "after", "namespaceSelector"))
 }
 
-func validateMerge(merge *candorv1alpha1.MergePolicy) field.ErrorList {
+// validateMerge requires after here, because OLM v1 refuses a new rule in the schema of an existing field.
+func validateMerge(merge *candorv1alpha1.MergePolicy, after *candorv1alpha1.Staging) field.ErrorList {
 	if merge == nil {
 		return nil
 	}
 
 	path := field.NewPath("spec", "fixes", "merge")
 	problems := validateSelector(merge.NamespaceSelector, path.Child("namespaceSelector"))
+	if after == nil {
+		problems = append(problems, field.Required(field.NewPath("spec", "fixes", "after"), "name the staging namespaces or clusters, because merge depends on their proof"))
+	}
 	if _, err := cronspec.Parse(cmp.Or(merge.Schedule, candorv1alpha1.DefaultMergeSchedule), merge.TimeZone); err != nil {
 		problems = append(problems, field.Invalid(path, field.OmitValueType{}, err.Error()))
 	}

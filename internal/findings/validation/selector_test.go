@@ -44,3 +44,19 @@ func TestAStagingSelectorIsInvalidIfKubernetesWouldRefuseIt(t *testing.T) {
 		})
 	}
 }
+
+func TestMergeNeedsStagingAndAValidSchedule(t *testing.T) {
+	after := &candorv1alpha1.Staging{Clusters: []string{"staging"}}
+
+	for want, fixes := range map[string]candorv1alpha1.Fixes{
+		"spec.fixes.after: Required": {Merge: &candorv1alpha1.MergePolicy{}},
+		"not a valid cron":           {After: after, Merge: &candorv1alpha1.MergePolicy{Schedule: "Mon-Thu"}},
+		"not a known time zone":      {After: after, Merge: &candorv1alpha1.MergePolicy{TimeZone: "Berlin"}},
+	} {
+		namespaced, cluster := &candorv1alpha1.SignalPolicy{}, &candorv1alpha1.ClusterSignalPolicy{}
+		namespaced.Spec.Fixes, cluster.Spec.Fixes = &fixes, &candorv1alpha1.ClusterFixes{After: fixes.After, Merge: fixes.Merge}
+
+		NewWithT(t).Expect([]field.ErrorList{PolicySelectors(namespaced), ClusterPolicySelectors(cluster)}).
+			To(HaveEach(HaveExactElements(MatchError(ContainSubstring(want)))))
+	}
+}
