@@ -63,7 +63,9 @@ func progressOf(u *candorv1alpha1.ImageUpdate, now time.Time) progress {
 	request := recordOf(u).AutomaticMerge
 
 	switch problem := rollout.FindProblem(u); {
-	case problem != nil && (rollout.IsAlarm(problem) || FindMerge(u, problem) != nil || merged.Automatic):
+	case problem != nil && rollout.IsAlarm(problem):
+		return broken
+	case problem != nil && merged.Automatic, problem != nil && FindMerge(u, problem) != nil: // Candor's own merge is blocked
 		return broken
 	case request != nil && !request.Confirmed:
 		return underWay
@@ -101,7 +103,12 @@ func isStarting(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 func hasInNamespace(wanted progress) func(*subject) bool {
 	return func(s *subject) bool {
 		return progressOf(s.Update, s.Now) == wanted || slices.ContainsFunc(s.Others, func(other *candorv1alpha1.ImageUpdate) bool {
-			return other.Namespace == s.Update.Namespace && (progressOf(other, s.Now) == wanted || (wanted == underWay && s.yieldsTo(other)))
+			if other.Namespace != s.Update.Namespace {
+				return false
+			}
+
+			isAboutToMerge := wanted == underWay && s.yieldsTo(other)
+			return isAboutToMerge || progressOf(other, s.Now) == wanted
 		})
 	}
 }

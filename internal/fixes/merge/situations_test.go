@@ -200,6 +200,10 @@ var aboutFiles = []situation{
 	), handsOver(candorv1alpha1.MergeUnfollowed)},
 }
 
+func meetsQueue(u *candorv1alpha1.ImageUpdate) {
+	u.Status.PullRequest.Checks = &candorv1alpha1.PullRequestChecks{Commit: "head", Hold: candorv1alpha1.HoldQueue}
+}
+
 func sharesValue(u *candorv1alpha1.ImageUpdate) { u.Status.PullRequest.PlaceHash = production + "/web" }
 
 var aboutStaging = []situation{
@@ -231,6 +235,9 @@ var aboutStaging = []situation{
 }
 
 var aboutTheNamespace = []situation{
+	{"another image of the previous release is starting", neighbor(deployed(time.Minute)), waitsFor(candorv1alpha1.MergePrevious)},
+	{"a neighbor has met a merge queue", all(neighbor(opened, meetsQueue), hold("")), handsOver(candorv1alpha1.MergeRefused)},
+	{"the queue is gone since a neighbor met it", neighbor(opened, meetsQueue), mergesNow},
 	{"the previous merge is requested", neighbor(requested), waitsFor(candorv1alpha1.MergePrevious)},
 	{"the previous merge is not deployed yet", neighbor(mergedByCandor(10 * time.Minute)), waitsFor(candorv1alpha1.MergePrevious)},
 	{"a user's merge is not deployed yet", neighbor(mergedByUser(10 * time.Minute)), waitsFor(candorv1alpha1.MergePrevious)},

@@ -131,7 +131,8 @@ func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, se
 
 	for _, other := range q.listAhead(own) {
 		// Only the cluster's limit connects two namespaces, and its default skips an exempt pull request.
-		if hasDefaultLimit && other.update.Namespace != u.Namespace && (isOwnExempt || other.isExempt) {
+		isEitherExempt := isOwnExempt || other.isExempt
+		if hasDefaultLimit && isEitherExempt && other.update.Namespace != u.Namespace {
 			continue
 		}
 		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {

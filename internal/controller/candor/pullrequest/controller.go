@@ -248,7 +248,8 @@ func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWok
 		return ctrl.Result{}, err
 	}
 	if adopted := pullrequest.AdoptMerge(c.facts()); adopted.AutomaticMerge != c.record.AutomaticMerge {
-		c.record, c.record.InputsHash = adopted, "" // only a check stores it
+		c.record = adopted
+		c.record.InputsHash = "" // only a check stores it
 	}
 	c.isPeriodic = c.record.InputsHash == c.hashWithScan(ctx) && !pullrequest.HasNewJudgments(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {

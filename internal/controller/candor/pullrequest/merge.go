@@ -28,8 +28,11 @@ import (
 // readSurroundings reads the other ImageUpdates from the cache, if a merge can depend on them.
 func (c *check) readSurroundings(ctx context.Context) error {
 	c.surroundings = merge.Facts{Settings: c.merging}
-	mayHavePlan := c.merging != nil && (c.record.Tag != "" || pullrequest.Proposal(c.update) != nil || len(c.record.Others) > 0)
-	if !mayHavePlan && rollout.FindProblem(c.update) == nil && c.record.AutomaticMerge == nil {
+
+	hasVersion := c.record.Tag != "" || pullrequest.Proposal(c.update) != nil || len(c.record.Others) > 0
+	mayHavePlan := c.merging != nil && hasVersion
+	mayNeedRevert := rollout.FindProblem(c.update) != nil || c.record.AutomaticMerge != nil
+	if !mayHavePlan && !mayNeedRevert {
 		return nil
 	}
 
