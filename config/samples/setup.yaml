@@ -63,8 +63,8 @@ spec:
     #
     # after: {namespaceSelector: {matchLabels: {environment: staging}}, hours: 24}
 
-    # To let Candor merge its own pull requests for patch versions, use the mode PullRequest, uncomment "after" and "merge", and keep
-    # minimumAgeHours. Label staging first, and production later. Candor merges from 09:00 to 14:59, Monday to Thursday.
+    # To let Candor merge its own pull requests for patch versions, use the mode PullRequest, and uncomment "after" and "merge".
+    # Label staging first, and production later. Candor merges from 09:00 to 14:59, Monday to Thursday.
     #   kubectl label namespace shop-staging candor.dev/merge=true
     #
     # merge: {namespaceSelector: {matchLabels: {candor.dev/merge: "true"}}, timeZone: UTC}

@@ -28,11 +28,13 @@ var (
 	productionWeb = workload{production, "web"}
 	// stagingLine matches the line of a pull request's description that reports the result in staging.
 	stagingLine = regexp.MustCompile(`In staging`)
-	// mergingFixes is for both environments. Its schedule is always open, so that the demo works at night and on weekends.
+	// mergingFixes is for both environments. Its schedule is always open, so that the demo works at night and on weekends, and its
+	// story is too short for a minimum age.
 	mergingFixes = candorv1alpha1.Fixes{
 		After: &candorv1alpha1.Staging{
 			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{environmentLabel: "staging"}}, Hours: new(int32(stagingHours)),
 		},
+		Rules: &candorv1alpha1.FixRules{MinimumAgeHours: new(int32(0))},
 		Merge: &candorv1alpha1.MergePolicy{Schedule: "* * * * *"},
 	}
 )

@@ -38,6 +38,7 @@ const (
 	mergeSettings = `{"spec": {
   "sinks": [{"name": "hook", "type": "Webhook", "url": "http://%s:8080/notifications"}],
   "fixes": {
+    "rules": {"minimumAgeHours": 0},
     "after": {"namespaceSelector": {"matchLabels": {"environment": "staging"}}, "hours": 0},
     "merge": {"namespaceSelector": {"matchLabels": {"candor.dev/merge": "true"}}, "schedule": "* * * * *"}}}}`
 )

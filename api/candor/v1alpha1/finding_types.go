@@ -600,6 +600,13 @@ type FindingStatus struct {
 	// +optional
 	Retention *Retention `json:"retention,omitempty"`
 
+	// merges lists the latest pull requests that have given the container a proposed image, oldest first. Candor adds each when it deletes
+	// the ImageUpdate that has recorded it.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=32
+	Merges []DeployedMerge `json:"merges,omitempty"`
+
 	// previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
 	// assumes that the sink was last notified about this state. This field is internal to Candor.
 	// +optional

@@ -498,6 +498,10 @@ type ImageUpdateStatus struct {
 	// +kubebuilder:validation:MaxLength=16
 	SearchedScope string `json:"searchedScope,omitempty"`
 
+	// firstSearchTime is the time of the first search in searchedScope. Candor has known a candidate without firstSeenTime since then.
+	// +optional
+	FirstSearchTime metav1.Time `json:"firstSearchTime,omitzero"`
+
 	// origin is the Flux or Argo CD resource that deploys the workloads. Candor reads it again when the workloads change, and at least
 	// every 6 hours.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Origin"

@@ -107,7 +107,7 @@ type Readiness struct {
 	// +optional
 	EndTime metav1.Time `json:"endTime,omitzero"`
 
-	// stagingCheckTime is set if the check has also read staging's Pods, as it does just before an automatic merge.
+	// stagingCheckTime is set if the check has also read staging's Pods and its files in Git, as it does just before an automatic merge.
 	// +optional
 	StagingCheckTime metav1.Time `json:"stagingCheckTime,omitzero"`
 

@@ -8,6 +8,9 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // DefaultMergeSchedule is the default of fixes.merge.schedule: from 09:00 to 14:59, Monday to Thursday.
 const DefaultMergeSchedule = "* 9-14 * * MON-THU"
 
+// DefaultMergeAgeHours is the default of fixes.rules.minimumAgeHours in a policy with fixes.merge.
+const DefaultMergeAgeHours = 72
+
 // MergePolicy lets Candor merge its own routine pull requests: into staging, and elsewhere once staging has proven the version.
 type MergePolicy struct {
 	// namespaceSelector selects the namespaces whose pull requests Candor can merge. A ClusterSignalPolicy requires this field. In a
@@ -101,8 +104,10 @@ const (
 	MergeRequested MergeReason = "Requested"
 	// MergeAudit means that the OperatingPolicy is in Audit mode.
 	MergeAudit MergeReason = "Audit"
-	// MergePaused means that one of the workloads fails already, or that an earlier update in the namespace has failed or is blocked.
+	// MergePaused means that an earlier update in the namespace has failed or is blocked.
 	MergePaused MergeReason = "Paused"
+	// MergeAge means that Candor has not known the version for the minimum age.
+	MergeAge MergeReason = "Age"
 	// MergeChecks means that the checks have not passed, or may not have started.
 	MergeChecks MergeReason = "Checks"
 	// MergeNotReady means that the pull request is not ready to merge.
@@ -117,7 +122,7 @@ const (
 	MergePrevious MergeReason = "Previous"
 	// MergeCanary means that another namespace outside staging is taking the same release.
 	MergeCanary MergeReason = "Canary"
-	// MergeConfirming means that Candor is reading staging's Pods and the tag again.
+	// MergeConfirming means that Candor is reading staging and the tag again.
 	MergeConfirming MergeReason = "Confirming"
 	// MergeDue means that all conditions were met.
 	MergeDue MergeReason = "Due"
@@ -131,8 +136,8 @@ type MergePlan struct {
 
 	// reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
 	// OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
-	// AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server,
-	// Schedule, Previous, Canary, Confirming or Due.
+	// AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age, Checks, NotReady, Rules,
+	// Server, Schedule, Previous, Canary, Confirming or Due.
 	// +required
 	Reason MergeReason `json:"reason,omitempty"`
 
@@ -240,4 +245,30 @@ type AutomaticMerge struct {
 	// revertState is the state of that pull request: Open, Merged, Declined or Closed.
 	// +optional
 	RevertState PullRequestState `json:"revertState,omitempty"`
+}
+
+// MaxDeployedMerges is the limit of a Finding's status.merges.
+const MaxDeployedMerges = 32
+
+// DeployedMerge is a merged pull request, with the image that it has given a container.
+type DeployedMerge struct {
+	// url is the address of the pull request.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	URL string `json:"url,omitempty"`
+
+	// merger is Candor, or Person for a user or another tool.
+	// +required
+	Merger Merger `json:"merger,omitempty"`
+
+	// tag is the tag of the image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Tag string `json:"tag,omitempty"`
+
+	// digest is the digest of the image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=160
+	Digest string `json:"digest,omitempty"`
 }

@@ -116,6 +116,8 @@ type Request struct {
 	Record candorv1alpha1.PullRequestStatus
 	// MayShare allows a Head and an origin that were recently read for another session or controller.
 	MayShare bool
+	// SharedAfter, if set, excludes a shared Head that was read before it.
+	SharedAfter time.Time
 	// Deployment, if set, is the origin that the caller has just read.
 	Deployment *origins.Deployment
 }

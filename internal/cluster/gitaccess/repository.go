@@ -85,16 +85,24 @@ func (s *Session) sharingKey(subject ...string) string {
 	return pullrequest.Hash(subject, s.Settings.Namespace, s.Target.Repo.SecretRef.Name)
 }
 
+// sharedHead is an item of the cache of heads. time is when its request began.
+type sharedHead struct {
+	commit string
+	time   time.Time
+}
+
 // readHead returns the latest commit of the base branch.
 func (s *Session) readHead(ctx context.Context) (string, error) {
 	key := s.sharingKey(s.RepositoryHash)
-	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShare {
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShare && shared.(sharedHead).time.After(s.SharedAfter) {
 		s.isHeadShared = true
-		return shared.(string), nil
+		return shared.(sharedHead).commit, nil
 	}
+
+	start := s.Clock.Now()
 	head, err := s.Repository.GetHead(ctx, s.Base)
 	if err == nil {
-		s.caches().heads.Add(key, head, s.PollInterval/2)
+		s.caches().heads.Add(key, sharedHead{head, start}, s.PollInterval/2)
 		return head, nil
 	}
 	// An Application does not say whether its revision is a branch or a tag.

@@ -18,7 +18,7 @@
 //     and the policy's status.sinks and Notifying condition.
 //   - imageupdate-inventory (imageupdate): a namespace. Writes ImageUpdate.spec.
 //   - imageupdate: an ImageUpdate. Writes the rest of its status, creates and deletes scan Jobs, and deletes obsolete
-//     ImageUpdates.
+//     ImageUpdates, whose merges it then writes to Finding.status.merges.
 //   - imageupdate-orphans (imageupdate): Candor's namespace. Deletes the scan Jobs that no ImageUpdate lists.
 //   - pullrequest: an ImageUpdate. Writes status.pullRequest, status.coupling, the PullRequest condition and
 //     the OperatingPolicy's status.pullRequestAttempts and status.declinedVersions.

@@ -15,6 +15,14 @@ const diffPageSize = 20
 // ErrDiffPending is returned if the server would still describe an earlier commit.
 var ErrDiffPending = errors.New("the server has not processed the latest commit yet")
 
+func listPaths[T any](files []T, pathOf func(T) string) []string {
+	var paths []string
+	for _, file := range files {
+		paths = append(paths, pathOf(file))
+	}
+	return paths
+}
+
 // parsePatches returns the result of ListChangedLines for the hunks of each file. Servers omit the hunks of large and binary files.
 func parsePatches(patches []string) []string {
 	if len(patches) >= diffPageSize {

@@ -57,6 +57,8 @@ type Repository interface {
 	// ListChangedLines returns the lines that a pull request removes and adds, each after "-" or "+". The result is nil if lines may not
 	// show all changes, as for a new, renamed or binary file, or for very many files.
 	ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error)
+	// ListChangedFiles returns the paths of the first 20 files that a pull request changes, also after its merge, in one request.
+	ListChangedFiles(ctx context.Context, number int64) ([]string, error)
 	// GetChecks returns the result of the newest run of each check for a pull request's latest commit. With an error, it also returns the
 	// results that it could read.
 	GetChecks(ctx context.Context, pull *PullRequest) (Checks, error)

@@ -268,6 +268,12 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	_, err = r.GetBranch(ctx, "candor/merged")
 	g.Expect(forge.IsNotFound(err)).To(BeTrue())
 
+	t.Log("reads what a merged pull request has changed")
+	g.Expect(r.ListChangedFiles(ctx, p.Number)).To(ConsistOf(valuesPath, "many/7.yaml"))
+	p, err = r.GetPullRequest(ctx, p.Number)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(forge.NewCache().Open(r, "", p.Commit).Find(ctx, valuesPath)).To(BeEquivalentTo(newValues))
+
 	t.Log("works with a protected base branch, and reports a protected new branch")
 	u.Protect("main")
 	change.Base, change.Branch = "main", "candor/allowed"

@@ -308,6 +308,22 @@ func (g *gitea) hasPushed(ctx context.Context, user User, day string) (bool, err
 }
 
 // ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
+type giteaChange struct {
+	Filename string
+	Changes  int
+}
+
+func (g *gitea) listChanges(ctx context.Context, number int64) ([]giteaChange, error) {
+	var files []giteaChange
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/files?limit=%d", number, diffPageSize), nil, &files)
+	return files, err
+}
+
+func (g *gitea) ListChangedFiles(ctx context.Context, number int64) ([]string, error) {
+	files, err := g.listChanges(ctx, number)
+	return listPaths(files, func(file giteaChange) string { return file.Filename }), err
+}
+
 func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	commit, err := g.readPullRef(ctx, pull.Number)
 	if err != nil {
@@ -330,8 +346,8 @@ func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]stri
 // confirmDiff returns ErrDiffPending if a diff includes changes of the base branch. After an update of the branch, Gitea's diff starts at
 // the previous merge base until a background check has run, whereas its list of files is always current.
 func (g *gitea) confirmDiff(ctx context.Context, number int64, diff string) error {
-	var files []struct{ Changes int }
-	if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls/%d/files?limit=%d", number, diffPageSize), nil, &files); err != nil {
+	files, err := g.listChanges(ctx, number)
+	if err != nil {
 		return err
 	}
 	if len(files) >= diffPageSize { // such a pull request needs a review in any case

@@ -375,11 +375,21 @@ func (g *gitHub) MayWrite(ctx context.Context, author User) (bool, error) {
 	return level.GetPermission() == "write" || level.GetPermission() == "admin", err
 }
 
-func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+func (g *gitHub) listChanges(ctx context.Context, number int64) ([]*github.CommitFile, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
-	files, _, err := g.client.PullRequests.ListFiles(ctx, g.Owner, g.Name, int(pull.Number), &github.ListOptions{PerPage: diffPageSize})
+	files, _, err := g.client.PullRequests.ListFiles(ctx, g.Owner, g.Name, int(number), &github.ListOptions{PerPage: diffPageSize})
+	return files, err
+}
+
+func (g *gitHub) ListChangedFiles(ctx context.Context, number int64) ([]string, error) {
+	files, err := g.listChanges(ctx, number)
+	return listPaths(files, (*github.CommitFile).GetFilename), err
+}
+
+func (g *gitHub) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+	files, err := g.listChanges(ctx, pull.Number)
 	if err != nil {
 		return nil, err
 	}

@@ -277,9 +277,19 @@ func (g *gitLab) MayWrite(ctx context.Context, author User) (bool, error) {
 	return member != nil && member.AccessLevel >= gitlab.DeveloperPermissions, err
 }
 
-func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+func (g *gitLab) listChanges(ctx context.Context, number int64) ([]*gitlab.MergeRequestDiff, error) {
 	page := &gitlab.ListMergeRequestDiffsOptions{ListOptions: gitlab.ListOptions{PerPage: diffPageSize}}
-	files, _, err := g.client.MergeRequests.ListMergeRequestDiffs(g.project, pull.Number, page, gitlab.WithContext(ctx))
+	files, _, err := g.client.MergeRequests.ListMergeRequestDiffs(g.project, number, page, gitlab.WithContext(ctx))
+	return files, err
+}
+
+func (g *gitLab) ListChangedFiles(ctx context.Context, number int64) ([]string, error) {
+	files, err := g.listChanges(ctx, number)
+	return listPaths(files, func(file *gitlab.MergeRequestDiff) string { return file.NewPath }), err
+}
+
+func (g *gitLab) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
+	files, err := g.listChanges(ctx, pull.Number)
 	if err != nil {
 		return nil, err
 	}

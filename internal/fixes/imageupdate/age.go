@@ -14,7 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// The minimum age is the policy's fixes.rules.minimumAgeHours, and defaults to 0. It delays the offer, but not a candidate's scan. A scan
+// The minimum age is the policy's fixes.rules.minimumAgeHours. It delays the offer, but not a candidate's scan. A scan
 // cannot find malicious code, but such releases are often withdrawn within days.
 
 // WaitsUntil returns the end of c's wait for the minimum age, or zero if c does not wait. c can be nil. The result can be in the past: only
@@ -32,7 +32,12 @@ func isWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero(
 // IsProposedEarly reports whether c is younger than the minimum age, but does not wait because it removes an exploited vulnerability. c can
 // be nil.
 func IsProposedEarly(c *candorv1alpha1.Candidate) bool {
-	return c != nil && isYoung(c) && c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
+	return c != nil && isYoung(c) && FixesExploit(c)
+}
+
+// FixesExploit reports whether c is a gain that removes an exploited vulnerability.
+func FixesExploit(c *candorv1alpha1.Candidate) bool {
+	return c.Verdict.IsGain() && confirmedRemovals(c).Exploited > 0
 }
 
 // isYoung needs no clock, because ApplyMinimumAge clears minimumAgeTime once that time has passed.
@@ -68,9 +73,16 @@ func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate
 	})
 }
 
-func (s *Settings) minimumAge() time.Duration {
-	rules := ptr.Deref(s.Rules, candorv1alpha1.FixRules{})
-	return time.Duration(ptr.Deref(rules.MinimumAgeHours, 0)) * time.Hour
+// MinimumAge has a default only in a policy with fixes.merge, where no person may look at a release.
+func (s *Settings) MinimumAge() time.Duration {
+	switch {
+	case s.Rules != nil && s.Rules.MinimumAgeHours != nil:
+		return time.Duration(*s.Rules.MinimumAgeHours) * time.Hour
+	case s.Merge != nil:
+		return candorv1alpha1.DefaultMergeAgeHours * time.Hour
+	default:
+		return 0
+	}
 }
 
 // KeptVersion returns the version that a search must keep among the candidates, or an empty string. Otherwise, frequent releases would
@@ -80,7 +92,7 @@ func (s *Settings) KeptVersion(status *candorv1alpha1.ImageUpdateStatus) string 
 	switch {
 	case s.StagingVersion != "" && status.Offer() == nil:
 		return s.StagingVersion
-	case kept == nil, s.minimumAge() == 0 && s.After == nil:
+	case kept == nil, s.MinimumAge() == 0 && s.After == nil:
 		return ""
 	default:
 		return kept.Version()
@@ -99,7 +111,7 @@ func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
 // ApplyMinimumAge sets minimumAgeTime in the candidates and the offer, and withdraws an offer that must wait. If a gain's wait ends
 // before the next search, it moves that search to the end of the wait, because the publisher may delete the tag in the meantime.
 func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now time.Time) {
-	if s.minimumAge() > 0 {
+	if s.MinimumAge() > 0 {
 		recordUndated(status, now)
 	}
 
@@ -143,8 +155,8 @@ func (s *Settings) minimumAgeTime(c *candorv1alpha1.Candidate, now time.Time) me
 	if since.IsZero() {
 		since = datesOf(c).CandidateTime
 	}
-	end := since.Add(s.minimumAge())
-	if s.minimumAge() == 0 || !end.After(now) || c.AdviceOnly {
+	end := since.Add(s.MinimumAge())
+	if s.MinimumAge() == 0 || !end.After(now) || c.AdviceOnly {
 		return metav1.Time{}
 	}
 	return metav1.NewTime(end)

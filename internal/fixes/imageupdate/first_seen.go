@@ -45,6 +45,7 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 	isFirstSearch := u.Status.SearchedScope != scope && u.Status.SearchedScope != string(candorv1alpha1.UpdateScopeMinor)
 	if isFirstSearch {
 		u.Status.SearchedScope = scope
+		u.Status.FirstSearchTime = metav1.NewTime(s.Time).Rfc3339Copy()
 	}
 	for i := range u.Status.Candidates {
 		c := &u.Status.Candidates[i]
@@ -58,6 +59,11 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 			c.FirstSeenTime = metav1.NewTime(s.Time).Rfc3339Copy()
 		}
 	}
+}
+
+// KnownSince returns the time since which Candor has itself seen c, whatever its build date.
+func KnownSince(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) time.Time {
+	return cmp.Or(c.FirstSeenTime, u.Status.FirstSearchTime, u.CreationTimestamp).Time
 }
 
 // recordUndated sets the firstSeenTime of the candidates that were there at the first search, and have no credible build date.

@@ -70,6 +70,29 @@ type TagCheck struct {
 	Err error
 	// HasReadStaging is true if staging's Pods were read too, and HasTroubleInStaging if they do not work with the candidate.
 	HasReadStaging, HasTroubleInStaging bool
+	// StagingInGit is set only with HasReadStaging.
+	StagingInGit StagingInGit
+}
+
+// StagingInGit is what Git shows about the version that staging runs.
+type StagingInGit int
+
+const (
+	// NotReverted also covers a staging whose files Candor is not set up to read.
+	NotReverted StagingInGit = iota
+	// Reverted means that Git has an earlier version.
+	Reverted
+	// Unreadable means that the Git server or the rendering has failed.
+	Unreadable
+)
+
+// MustReadStagingAgain reports whether the last reading of staging can have caused an objection, which only another one can end.
+func MustReadStagingAgain(u *candorv1alpha1.ImageUpdate) bool {
+	stored := u.Status.Readiness
+	if stored == nil || stored.StagingCheckTime.IsZero() {
+		return false
+	}
+	return stored.TroubleInStaging || stored.Message != ""
 }
 
 // NewReadiness returns the value for u's status.readiness after a check of c's tags.
@@ -94,11 +117,15 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 	case !now.Before(scanEnd):
 		next.Message = fmt.Sprintf("The last complete scan is from %s. If no other follows, run kubectl candor check.",
 			c.ScanTime.UTC().Format(imageupdate.MinuteLayout))
+	case check.StagingInGit == Reverted:
+		next.Message = "Git has an earlier version for staging, which has yet to deploy it. Deploy that revert, or set this version there again."
 	case check.Err != nil:
 		next.Message = fault.OneLine("Candor cannot check the tag. "+check.Err.Error(), maxReadinessMessage)
 		if stored != nil && stored.CandidateHash == next.CandidateHash && now.Before(stored.EndTime.Time) {
 			next.EndTime = stored.EndTime
 		}
+	case check.StagingInGit == Unreadable:
+		next.Message = "Candor cannot read staging's files in Git, which may have a revert. If that lasts, see the cause in the manager's log."
 	default:
 		next.EndTime = metav1.NewTime(slices.MinFunc([]time.Time{scanEnd, checked.Add(TagCheckLifetime)}, time.Time.Compare))
 	}

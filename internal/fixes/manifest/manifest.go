@@ -153,6 +153,8 @@ type Result struct {
 	Places []Place
 	// Image has the tag and the digest that the repository sets after the edit.
 	Image Image
+	// InGit has the images that the containers get without an edit. Only FindSources sets it.
+	InGit []Image `json:",omitempty"`
 	// Roots describes what was rendered.
 	Roots []string
 	// Omitted describes the inputs that the renderings lacked. None of them outranks the Places.

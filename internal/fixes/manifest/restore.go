@@ -65,17 +65,6 @@ func Restore(original, current []byte, changes []LineChange) ([]byte, bool) {
 	return result, len(changes) > 0
 }
 
-// IsUndone reports whether the current content of a file has its original lines again.
-func IsUndone(original, current []byte, changes []LineChange) bool {
-	unchanged := slices.Clone(changes)
-	for i := range unchanged {
-		unchanged[i].After = unchanged[i].Before
-	}
-
-	_, hasLines := Restore(original, current, unchanged)
-	return hasLines
-}
-
 // settingLine matches a line with a number, a version or a boolean. Such a line names no item, because its value can pass to another one.
 var settingLine = regexp.MustCompile(`:\s*["']?(v?\d|true\b|false\b)`)
 

@@ -68,14 +68,21 @@ type search struct {
 }
 
 // FindSources returns the Query's Sources, or else the roots in its Paths that yield its containers. The files need not mention the image.
-// If there are no Sources, the Result has the reason.
+// If there are no Sources, the Result has the reason, and otherwise InGit.
 func FindSources(ctx context.Context, repository Repository, q Query) ([]render.Source, Result, error) {
 	roots, err := newExperiment(repository, q.Current.Tag, q.Current.Digest).findRoots(ctx, q, true)
 	var sources []render.Source
 	for _, r := range roots {
 		sources = append(sources, r.source)
 	}
-	result, err := conclude(Result{Outcome: Found}, err)
+
+	found := Result{Outcome: Found}
+	for _, c := range q.Containers {
+		for _, u := range findUses(roots, q, c) {
+			found.InGit = append(found.InGit, ParseImage(u.in(roots).Reference))
+		}
+	}
+	result, err := conclude(found, err)
 	return sources, result, err
 }
 

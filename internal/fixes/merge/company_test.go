@@ -256,7 +256,7 @@ func (c *company) advance() {
 
 	for _, w := range c.workloads {
 		if isAtWork && c.now >= w.revertTime {
-			w.hasObjected = true
+			w.hasObjected, w.trialOf(w.inGit).isRefused = true, true
 			c.commit(w, w.lastGood, false)
 		}
 		if w.inGit != w.deployed && c.now-w.commitTime >= 2*tick && !c.isSuspended(w.team) {
@@ -290,9 +290,9 @@ func (c *company) commit(w *workload, r *release, isByCandor bool) {
 
 // deploy also decides when a user will notice a defect, or will dislike a sound version in staging.
 func (c *company) deploy(w *workload) {
-	// The cluster is the witness of a rollback, so a revert that Flux has yet to deploy stops no merge elsewhere.
+	// Other teams learn of a revert only now. The team's own production must heed the commit.
 	if w.deployed.isAfter(w.inGit) {
-		w.trialOf(w.deployed).isRefused, w.deployed.isTakenBack = true, true
+		w.deployed.isTakenBack = true
 	}
 
 	if w.defectOf(w.deployed) != crashesAtOnce {
@@ -376,7 +376,7 @@ func (c *company) listPods(w *workload) []*corev1.Pod {
 		}
 
 		pods = append(pods, &corev1.Pod{
-			Name: r.tag(), CreationTimestamp: at(created),
+			Name: r.tag(), CreationTimestamp: at(created), OwnerReferences: []metav1.OwnerReference{{Name: r.image.name, Controller: new(true)}},
 			Spec: corev1.PodSpec{RestartPolicy: corev1.RestartPolicyAlways, Containers: []corev1.Container{{Name: "app", Image: "shop/" + r.image.name + ":" + r.tag()}}},
 			Status: corev1.PodStatus{
 				Phase: corev1.PodRunning, StartTime: new(at(created)), ContainerStatuses: []corev1.ContainerStatus{status},

@@ -24,7 +24,7 @@ const (
 	checksSettleTime = 2 * time.Minute
 	// Patience is how long Candor waits for a check or a deployment before it leaves the merge to a person.
 	Patience = 24 * time.Hour
-	// ConfirmationLifetime is how long a reading of staging's Pods supports a merge.
+	// ConfirmationLifetime is how long a reading of staging supports a merge.
 	ConfirmationLifetime = 2 * time.Minute
 )
 
@@ -95,8 +95,8 @@ var handOvers = []condition{
 	},
 	{
 		// Time is the only defense against a malicious release. A person can weigh that against the exploit.
-		reason: candorv1alpha1.MergeTooNew, clause: "the version has not reached the minimum age",
-		isUnmet: func(s *subject) bool { return imageupdate.IsProposedEarly(s.candidate) },
+		reason: candorv1alpha1.MergeTooNew, clause: "Candor has not known the version for the minimum age",
+		isUnmet: func(s *subject) bool { return s.isYoung() && imageupdate.FixesExploit(s.candidate) },
 	},
 	{
 		reason: candorv1alpha1.MergeNeedsReview, clause: "the update needs a review",
@@ -163,6 +163,11 @@ var waits = []condition{
 	{
 		reason: candorv1alpha1.MergePaused, clause: "once the namespace has no failed or blocked update",
 		isUnmet: hasInNamespace(broken),
+	},
+	{
+		// A proposal can rely on a build date, but the publisher chooses that.
+		reason: candorv1alpha1.MergeAge, clause: "once it has known the version for the minimum age",
+		isUnmet: (*subject).isYoung,
 	},
 	{
 		reason: candorv1alpha1.MergeChecks, clause: "once its commit is two minutes old and has passed its checks, or after an hour without checks",
@@ -241,6 +246,13 @@ func hasHold(holds ...candorv1alpha1.MergeHold) func(*subject) bool {
 	return func(s *subject) bool { return slices.Contains(holds, s.checks.Hold) }
 }
 
+// ageTime returns the time when Candor has known the version for the minimum age.
+func (s *subject) ageTime() time.Time {
+	return imageupdate.KnownSince(s.Update, s.candidate).Add(s.Settings.MinimumAge)
+}
+
+func (s *subject) isYoung() bool { return s.Settings.MinimumAge > 0 && s.Now.Before(s.ageTime()) }
+
 func (s *subject) isProven() bool {
 	return imageupdate.StagingStateOf(s.candidate) == candorv1alpha1.StagingProven
 }
@@ -271,14 +283,19 @@ func (s *subject) checksTime() time.Time {
 
 // findEarliestTime returns zero if no time holds the merge back. It omits the hour without checks, because one can pass at any time.
 func (s *subject) findEarliestTime() metav1.Time {
-	earliest := s.schedule.FirstMatch(slices.MaxFunc([]time.Time{s.Now, s.checks.StartTime.Add(checksSettleTime)}, time.Time.Compare))
+	limits := []time.Time{s.Now, s.checks.StartTime.Add(checksSettleTime)}
+	if s.isYoung() {
+		limits = append(limits, s.ageTime())
+	}
+
+	earliest := s.schedule.FirstMatch(slices.MaxFunc(limits, time.Time.Compare))
 	if !earliest.After(s.Now) {
 		return metav1.Time{}
 	}
 	return metav1.NewTime(earliest.UTC())
 }
 
-// NeedsConfirmation reports whether u's merge awaits a reading of staging's Pods and of the tag.
+// NeedsConfirmation reports whether u's merge awaits a reading of staging and of the tag.
 func NeedsConfirmation(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	return recordOf(u).MergePlan.HasReason(candorv1alpha1.MergeConfirming) && !isConfirmed(readinessOf(u), now)
 }

@@ -162,7 +162,8 @@ func withTag(tag string) func(*candorv1alpha1.Rollout) {
 func newFixture(changes ...change) *fixture {
 	f := &fixture{tagCheck: judgment.TagCheck{HasReadStaging: true}, checkTime: tuesday}
 	f.Facts = Facts{
-		Update: newUpdate(production, "web", opened), Settings: &Settings{Policy: &candorv1alpha1.MergePolicy{}, IsSelected: true}, Now: tuesday,
+		Update: newUpdate(production, "web", opened), Now: tuesday,
+		Settings:   &Settings{Policy: &candorv1alpha1.MergePolicy{}, IsSelected: true, MinimumAge: 3 * day},
 		LearnsFrom: func(namespace string) bool { return namespace != "other-tenant" },
 	}
 	f.edit = Edit{Base: "main", IsDiffComplete: true, Result: manifest.Result{

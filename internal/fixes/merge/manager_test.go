@@ -73,7 +73,6 @@ func newManager(c *company, watcher *monitor) *manager {
 	return &manager{company: c, monitor: watcher, byImage: map[*image][]*update{}, byNamespace: map[string][]*update{}, settings: &imageupdate.Settings{
 		ClusterPolicy: "all", Mode: candorv1alpha1.FixModePullRequest, Scope: candorv1alpha1.UpdateScopeMinor,
 		Cluster: &candorv1alpha1.ClusterFixes{},
-		Rules:   &candorv1alpha1.FixRules{MinimumAgeHours: new(int32(minimumAge / time.Hour))},
 		After:   &candorv1alpha1.Staging{NamespaceSelector: selector("staging", "true")},
 		Merge:   &candorv1alpha1.MergePolicy{NamespaceSelector: selector("merge", "true"), TimeZone: c.zone.String()},
 	}}
@@ -253,10 +252,15 @@ func (m *manager) judgeCandidates(u *update) {
 
 	for i, r := range m.listNewer(u.from) {
 		if removed := int32(i + 1); i >= len(u.Status.Candidates) {
-			u.Status.Candidates = slices.Insert(u.Status.Candidates, 0, candorv1alpha1.Candidate{
-				Tag: r.tag(), Digest: r.digest(), Verdict: candorv1alpha1.VerdictBetter, FirstSeenTime: metav1.NewTime(installation.Add(r.published)),
+			published := metav1.NewTime(installation.Add(r.published))
+			c := candorv1alpha1.Candidate{
+				Tag: r.tag(), Digest: r.digest(), Verdict: candorv1alpha1.VerdictBetter, BuildDates: &candorv1alpha1.BuildDates{CandidateTime: published},
 				Removed: &candorv1alpha1.VulnerabilitySet{Total: removed, BySeverity: candorv1alpha1.SeverityCounts{High: removed}},
-			})
+			}
+			if r.published > 0 {
+				c.FirstSeenTime = published
+			}
+			u.Status.Candidates = slices.Insert(u.Status.Candidates, 0, c)
 		}
 	}
 	for i := range u.Status.Candidates {
@@ -306,11 +310,24 @@ func (m *manager) renewReadiness(u *update) bool {
 	if !check.HasReadStaging && !judgment.IsTagCheckDue(u.ImageUpdate, claimed, m.clock()) {
 		return false
 	}
-	check.HasTroubleInStaging = check.HasReadStaging && m.readStaging(u).HasTrouble(u.ImageUpdate, claimed)
+
+	if check.HasReadStaging = check.HasReadStaging || judgment.MustReadStagingAgain(u.ImageUpdate); check.HasReadStaging {
+		facts := m.readStaging(u)
+		check.HasTroubleInStaging = facts.HasTrouble(u.ImageUpdate, claimed)
+		if slices.ContainsFunc(facts.ListUsers(u.ImageUpdate, claimed), m.isReverted) {
+			check.StagingInGit = judgment.Reverted
+		}
+	}
 	u.Status.Readiness = judgment.NewReadiness(u.ImageUpdate, claimed, check, m.clock())
 
 	plan := u.record().MergePlan
 	return plan.HasReason(candorv1alpha1.MergeNotReady) || plan.HasReason(candorv1alpha1.MergeConfirming)
+}
+
+func (m *manager) isReverted(user staging.User) bool {
+	workloads := m.inNamespace[user.Namespace]
+	w := workloads[slices.IndexFunc(workloads, func(w *workload) bool { return w.image.name == user.Container.Name })]
+	return staging.IsReverted(manifest.Image{Tag: user.Image.Tag}, []manifest.Image{{Tag: w.inGit.tag()}})
 }
 
 // retire deletes an obsolete ImageUpdate as early as the controller does.

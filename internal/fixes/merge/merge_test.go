@@ -67,8 +67,8 @@ func TestOnlyASignalPolicyMergesWithoutASelector(t *testing.T) {
 	g.Expect(SettingsFor(fixes, "", optedIn)).To(BeNil(), "merge requires after")
 
 	fixes.After = &candorv1alpha1.Staging{Clusters: []string{"dev"}}
-	g.Expect(SettingsFor(fixes, "live", nil)).To(Equal(&Settings{Policy: fixes.Merge, IsSelected: true, Cluster: "live"}))
-	g.Expect(SettingsFor(fixes, "dev", nil)).To(Equal(&Settings{Policy: fixes.Merge, IsSelected: true, IsStaging: true, Cluster: "dev"}))
+	g.Expect(SettingsFor(fixes, "live", nil)).To(Equal(&Settings{Policy: fixes.Merge, IsSelected: true, MinimumAge: 3 * day, Cluster: "live"}))
+	g.Expect(SettingsFor(fixes, "dev", nil)).To(Equal(&Settings{Policy: fixes.Merge, IsSelected: true, IsStaging: true, MinimumAge: 3 * day, Cluster: "dev"}))
 
 	fixes.Cluster, fixes.ClusterPolicy = &candorv1alpha1.ClusterFixes{}, "all"
 	g.Expect(Selects(fixes, optedIn)).To(BeFalse())

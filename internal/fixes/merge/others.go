@@ -67,8 +67,10 @@ func progressOf(u *candorv1alpha1.ImageUpdate, now time.Time) progress {
 		return broken
 	case problem != nil && merged.Automatic, problem != nil && FindMerge(u, problem) != nil: // Candor's own merge is blocked
 		return broken
-	case request != nil && !request.Confirmed:
+	case request != nil && !request.Confirmed && now.Sub(request.Time.Time) < Patience:
 		return underWay
+	case request != nil && !request.Confirmed: // the server has been out of reach since
+		return stalled
 	case problem == nil && isStarting(u, now): // the other images of a release have no merge of their own
 		return underWay
 	case !isMerged, problem != nil:

@@ -23,25 +23,10 @@ func FindMerge(u *candorv1alpha1.ImageUpdate, r *candorv1alpha1.Rollout) *candor
 // costs a reading of the Pods.
 const retention = 8 * 24 * time.Hour
 
-// IsRecent reports whether u must stay, because it is the only record that Candor has merged a pull request.
+// IsRecent reports whether u must stay, because a summary has yet to list its merge.
 func IsRecent(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	m := recordOf(u).AutomaticMerge
 	return m != nil && m.Confirmed && now.Sub(m.Time.Time) < retention
-}
-
-// ListEarlier returns the merges by which Candor has given the Update's release to other namespaces, in the same repository and branch.
-func ListEarlier(f Facts) []*candorv1alpha1.AutomaticMerge {
-	own := recordOf(f.Update)
-
-	var merges []*candorv1alpha1.AutomaticMerge
-	for _, other := range f.Others {
-		r := recordOf(other)
-		m := r.AutomaticMerge
-		if m != nil && m.Confirmed && slices.Contains(m.Digests, own.Digest) && r.RepositoryHash == own.RepositoryHash && f.LearnsFrom(other.Namespace) {
-			merges = append(merges, m)
-		}
-	}
-	return merges
 }
 
 // FindHolder returns the other ImageUpdate of the release that has merged the version with which u has failed or is blocked, or nil. One

@@ -5,6 +5,7 @@ package merge
 
 import (
 	"cmp"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -19,6 +20,7 @@ import (
 type Settings struct {
 	Policy                *candorv1alpha1.MergePolicy
 	IsSelected, IsStaging bool
+	MinimumAge            time.Duration
 	// Cluster is the name of this cluster if fixes.after shows that there are several, and otherwise empty.
 	Cluster string
 }
@@ -29,7 +31,10 @@ func SettingsFor(fixes *imageupdate.Settings, cluster string, namespace labels.S
 		return nil
 	}
 
-	s := &Settings{Policy: fixes.Merge, IsSelected: Selects(fixes, namespace), IsStaging: staging.Includes(fixes.After, cluster, namespace)}
+	s := &Settings{
+		Policy: fixes.Merge, IsSelected: Selects(fixes, namespace), IsStaging: staging.Includes(fixes.After, cluster, namespace),
+		MinimumAge: fixes.MinimumAge(),
+	}
 	if len(fixes.After.Clusters) > 0 {
 		s.Cluster = cluster
 	}

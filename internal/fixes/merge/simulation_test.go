@@ -60,6 +60,7 @@ func (m *monitor) whyPersonDecides(p *pull) string {
 		"a user has objected":                 p.hasObjection || w.hasObjected,
 		"a user has taken the version back":   p.release.isTakenBack,
 		"the version has failed":              p.release.hasFailed,
+		"the workload fails already":          m.keepsCrashing(w),
 		"Flux is suspended":                   m.isSuspended(w.team),
 		"production lacks a probe":            !w.isStaging && !w.hasProbe,
 		"production has a claim":              !w.isStaging && w.hasClaim,
@@ -85,7 +86,7 @@ func (m *monitor) whyTooEarly(p *pull) string {
 		"it is merged or closed":             p.State != forge.Open || w.trialOf(p.release).mergesByCandor > 0,
 		"the schedule is closed":             !m.isBetween(9, 15, time.Thursday),
 		"there is a freeze":                  m.isFrozen(),
-		"the release is too new":             m.now-p.release.published < minimumAge,
+		"the release is too new":             m.now-max(p.release.published, 0) < minimumAge, // Candor has only the publisher's word for the backlog
 		"CI has not passed":                  !m.hasPassedCI(p),
 		"the review is missing":              w.team.needsApproval && !p.isApproved,
 		"the previous merge does not run":    slices.ContainsFunc(m.inNamespace[w.namespace], isUnderWay),
@@ -158,7 +159,7 @@ func (m *monitor) countFixed(start, end time.Duration, matches func(*workload) b
 	return fixed, all
 }
 
-var seeds = flag.Uint64("seeds", 1, "number of companies to simulate")
+var seeds = flag.Uint64("seeds", 2, "number of companies to simulate")
 
 func TestRoutineFixesReachProductionWithoutAPerson(t *testing.T) {
 	slow.Scenario(t)

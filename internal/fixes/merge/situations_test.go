@@ -54,7 +54,17 @@ var (
 	database = manifest.Workload{Kind: "StatefulSet", HasProbe: true, HasClaim: true}
 )
 
-func isYoung(f *fixture) { f.candidate().MinimumAgeTime = ago(-2 * day) }
+func isYoung(f *fixture) {
+	f.candidate().FirstSeenTime, f.candidate().MinimumAgeTime = ago(day), ago(-2*day)
+}
+
+// claimsToBeOld is for a version with an old build date, which the image's first search has found some time ago.
+func claimsToBeOld(known time.Duration) change {
+	return func(f *fixture) {
+		f.Update.Status.FirstSearchTime = ago(known)
+		f.candidate().BuildDates = &candorv1alpha1.BuildDates{CandidateTime: ago(30 * day)}
+	}
+}
 
 func removesExploit(f *fixture) { f.candidate().Removed.Exploited = 1 }
 
@@ -82,7 +92,12 @@ var aboutVersions = []situation{
 	{"a rebuild of a full version", tags("1.0.0", "1.0.0"), mergesNow},
 	{"a new digest for 7-alpine", tags("7-alpine", "7-alpine"), handsOver(candorv1alpha1.MergeBeyondScope)},
 	{"a new digest for latest", all(tags("latest", "latest"), scopeMinor), handsOver(candorv1alpha1.MergeNeedsReview)},
-	{"the release is a day old", isYoung, waitsFor(candorv1alpha1.MergeNotReady)},
+	{"the release is a day old", isYoung, waitsUntil(candorv1alpha1.MergeAge, "2027-01-07T10:00:00Z")},
+	{"only the build date says that the release is old", claimsToBeOld(2 * day), waitsUntil(candorv1alpha1.MergeAge, "2027-01-06T10:00:00Z")},
+	{"only the build date says that an exploit's fix is old", all(claimsToBeOld(day), removesExploit), handsOver(candorv1alpha1.MergeTooNew)},
+	{"the first search found the release three days ago", claimsToBeOld(3 * day), mergesNow},
+	{"the team wants no minimum age", all(claimsToBeOld(-time.Second), func(f *fixture) { f.Settings.MinimumAge = 0 }), mergesNow},
+	{"another ImageUpdate saw the release appear last week", all(claimsToBeOld(time.Hour), func(f *fixture) { f.candidate().FirstSeenTime = ago(7 * day) }), mergesNow},
 	{"the release is a day old, and removes an exploit", all(inStaging, isYoung, removesExploit), handsOver(candorv1alpha1.MergeTooNew)},
 	{"the fix for an exploit is old enough, and proven", removesExploit, mergesNow},
 	{"a trade-off", func(f *fixture) { f.candidate().Verdict = candorv1alpha1.VerdictTradeOff }, handsOver(candorv1alpha1.MergeNeedsReview)},
@@ -206,7 +221,13 @@ func meetsQueue(u *candorv1alpha1.ImageUpdate) {
 
 func sharesValue(u *candorv1alpha1.ImageUpdate) { u.Status.PullRequest.PlaceHash = production + "/web" }
 
+func stagingInGit(state judgment.StagingInGit) change {
+	return func(f *fixture) { f.tagCheck.StagingInGit = state }
+}
+
 var aboutStaging = []situation{
+	{"Flux has yet to deploy a revert in staging", stagingInGit(judgment.Reverted), waitsFor(candorv1alpha1.MergeNotReady)},
+	{"staging's Git server is down", stagingInGit(judgment.Unreadable), waitsFor(candorv1alpha1.MergeNotReady)},
 	{"staging's trial goes on", stagingIs(candorv1alpha1.StagingOnTrial), waitsFor(candorv1alpha1.MergeNotReady)},
 	{"staging has no replicas", stagingIs(candorv1alpha1.StagingPending), waitsFor(candorv1alpha1.MergeNotReady)},
 	{"staging has had no replicas for a week, or runs another digest", stagingIs(candorv1alpha1.StagingUnproven), handsOver(candorv1alpha1.MergeNeedsReview)},
@@ -292,8 +313,12 @@ func hasSecondWorkload(u *candorv1alpha1.ImageUpdate) {
 	u.Spec.Containers = append(u.Spec.Containers, candorv1alpha1.AffectedContainer{Kind: "Deployment", Name: "second", Container: "app"})
 }
 
+func unanswered(u *candorv1alpha1.ImageUpdate) { u.Status.PullRequest.AutomaticMerge.Time = ago(day) }
+
 var aboutOtherNamespaces = []situation{
 	{"the canary's merge is requested", elsewhere(requested), waitsFor(candorv1alpha1.MergeCanary)},
+	{"the canary's Git server has been down for a day since its request", elsewhere(requested, unanswered), mergesNow},
+	{"a neighbor's Git server has been down for a day since its request", neighbor(requested, unanswered), handsOver(candorv1alpha1.MergeNotDeployed)},
 	{"the canary has its last look", elsewhere(planned(candorv1alpha1.MergeConfirming)), waitsFor(candorv1alpha1.MergeCanary)},
 	{"the canary is starting", elsewhere(mergedByCandor(time.Minute), deployed(time.Minute)), waitsFor(candorv1alpha1.MergeCanary)},
 	{"the canary is starting, and has forgotten its pull request", elsewhere(mergedByCandor(time.Minute), deployed(time.Minute), func(u *candorv1alpha1.ImageUpdate) {

@@ -9,6 +9,9 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/merge"
@@ -57,6 +60,54 @@ func ListMerges(updates []candorv1alpha1.ImageUpdate) []Merge {
 		isListed[m.URL] = true
 		return isRepeated
 	})
+}
+
+// ListMergedURLs returns the addresses of Candor's own merges. Of the images that share a pull request, only one records that.
+func ListMergedURLs(updates []candorv1alpha1.ImageUpdate) sets.Set[string] {
+	addresses := sets.New[string]()
+	for _, merged := range ListMerges(updates) {
+		addresses.Insert(merged.URL)
+	}
+	return addresses
+}
+
+// MergesByFinding has the merged pull requests that have reached the container of each Finding.
+type MergesByFinding map[types.NamespacedName][]candorv1alpha1.DeployedMerge
+
+// IndexMerges returns the merges that the ImageUpdates of one cluster record.
+func IndexMerges(updates []candorv1alpha1.ImageUpdate) MergesByFinding {
+	index, automatic := MergesByFinding{}, ListMergedURLs(updates)
+	for i := range updates {
+		u := &updates[i]
+		for _, e := range u.Status.PullRequestHistory {
+			merger := candorv1alpha1.MergerPerson
+			if automatic.Has(e.URL) {
+				merger = candorv1alpha1.MergerCandor
+			}
+
+			for _, r := range u.Status.Rollouts {
+				if e.State == candorv1alpha1.PullRequestMerged && e.Version == r.Version() {
+					key := types.NamespacedName{Namespace: u.Namespace, Name: r.Container.Finding}
+					index[key] = append(index[key], candorv1alpha1.DeployedMerge{URL: e.URL, Merger: merger, Tag: r.Tag, Digest: r.Digest})
+				}
+			}
+		}
+	}
+	return index
+}
+
+// ListFor returns the value for f's status.merges. A stored merge stays as it is, because the ImageUpdate that knew its merger can be gone.
+func (m MergesByFinding) ListFor(f *candorv1alpha1.Finding) []candorv1alpha1.DeployedMerge {
+	merges := slices.Clip(f.Status.Merges)
+	for _, recorded := range m[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}] {
+		isSame := func(stored candorv1alpha1.DeployedMerge) bool {
+			return stored.URL == recorded.URL && stored.Digest == recorded.Digest
+		}
+		if !slices.ContainsFunc(merges, isSame) {
+			merges = append(merges, recorded)
+		}
+	}
+	return merges[max(len(merges)-candorv1alpha1.MaxDeployedMerges, 0):]
 }
 
 // FindRevert returns the address of the open pull request that goes back from an Alarm's version, or an empty string.

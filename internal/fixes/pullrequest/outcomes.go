@@ -4,7 +4,9 @@
 package pullrequest
 
 import (
+	"path"
 	"slices"
+	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -32,6 +34,12 @@ func NoteOutcomes(f Facts, pulls []*forge.PullRequest) Record {
 	}
 	f.Record.OtherOutcomes = staging.WithRead(f.Update, f.Record.OtherOutcomes, read)
 	return f.Record
+}
+
+// NumberIn returns the number of the pull request at an address. Each server ends the address with it.
+func NumberIn(url string) int64 {
+	number, _ := strconv.ParseInt(path.Base(url), 10, 64)
+	return number
 }
 
 func (f Facts) listsCluster(name string) bool {

@@ -11,13 +11,14 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // Survey is what the Pods of a namespace show about each image. It finds the versions that no ImageUpdate has seen a rollout of. Its size
-// grows with the images, and not with the Pods.
+// grows with the images and their workloads, and not with the Pods.
 type Survey struct {
 	Time time.Time
 
@@ -25,12 +26,14 @@ type Survey struct {
 	ownerLabel, owner string
 	// images has the containers with each image. A workload without Pods has none.
 	images map[SurveyedImage]*Observation
+	// users has the containers with each digest.
+	users map[string][]candorv1alpha1.AffectedContainer
 }
 
 // SurveyedImage is an image in a namespace.
 type SurveyedImage struct {
-	// Repository lacks the registry. Digest is empty until a node has pulled the image.
-	Repository, Tag, Digest string
+	// Registry can be empty. Digest is empty until a node has pulled the image.
+	Registry, Repository, Tag, Digest string
 	// Owner is the value of the owner label on the Pod, or else on the namespace.
 	Owner string
 	// Chart is the result of LabelOfChart, if the Pod follows Helm's conventions.
@@ -44,7 +47,10 @@ func LabelOfChart(chart *candorv1alpha1.ChartUpdate) string {
 
 // NewSurvey returns an empty Survey. ownerLabel and the namespace's owner can be empty.
 func NewSurvey(now time.Time, ownerLabel, owner string) *Survey {
-	return &Survey{Time: now, owner: owner, ownerLabel: ownerLabel, images: map[SurveyedImage]*Observation{}}
+	return &Survey{
+		Time: now, owner: owner, ownerLabel: ownerLabel,
+		images: map[SurveyedImage]*Observation{}, users: map[string][]candorv1alpha1.AffectedContainer{},
+	}
 }
 
 // AddPod includes all containers of a Pod.
@@ -57,28 +63,47 @@ func (s *Survey) AddPod(source *corev1.Pod) {
 			continue
 		}
 
+		registry, repository := splitRepository(c.Image)
 		s.observe(SurveyedImage{
-			Repository: pathOf(c.Image), Tag: p.tag, Digest: p.digest,
+			Registry: registry, Repository: repository, Tag: p.tag, Digest: p.digest,
 			Owner: cmp.Or(source.Labels[s.ownerLabel], s.owner), Chart: source.Labels["helm.sh/chart"],
 		}).add(p)
+
+		if owner := metav1.GetControllerOfNoCopy(source); owner != nil {
+			s.addUser(p.digest, candorv1alpha1.AffectedContainer{Kind: owner.Kind, Name: owner.Name, Container: c.Name})
+		}
 	}
 }
 
-// pathOf returns the repository of a reference as a scanner reports it.
-func pathOf(reference string) string {
+// splitRepository returns the registry of a reference, and its repository as a scanner reports it.
+func splitRepository(reference string) (registry, path string) {
 	repository, _, _ := imagename.Split(reference)
-	registry, path := imagename.CutRegistry(repository)
+	registry, path = imagename.CutRegistry(repository)
 	if isHub := registry == "" || imagename.IsDockerHub(registry); isHub && !strings.Contains(path, "/") {
-		return "library/" + path
+		return registry, "library/" + path
 	}
-	return path
+	return registry, path
 }
 
-// AddImage notes that a workload has an image, whether or not it has Pods now. It must follow AddPod, because a Pod shows more.
-func (s *Survey) AddImage(image candorv1alpha1.Artifact) {
+// AddImage notes that a container has an image, whether or not it has Pods now. It must follow AddPod, because a Pod shows more.
+func (s *Survey) AddImage(image candorv1alpha1.Artifact, user candorv1alpha1.AffectedContainer) {
 	if !s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest }) {
-		s.observe(SurveyedImage{Repository: image.Repository, Tag: image.Tag, Digest: image.Digest, Owner: s.owner})
+		s.observe(SurveyedImage{Registry: image.Registry, Repository: image.Repository, Tag: image.Tag, Digest: image.Digest, Owner: s.owner})
 	}
+	if !s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest && s.HasPods(known) }) {
+		s.addUser(image.Digest, user)
+	}
+}
+
+func (s *Survey) addUser(digest string, user candorv1alpha1.AffectedContainer) {
+	if !slices.Contains(s.users[digest], user) {
+		s.users[digest] = append(s.users[digest], user)
+	}
+}
+
+// ListUsers returns the containers with one of the results of ListImages. Each names the Pod's controller, which can have an owner in turn.
+func (s *Survey) ListUsers(image SurveyedImage) []candorv1alpha1.AffectedContainer {
+	return s.users[image.Digest]
 }
 
 func (s *Survey) observe(image SurveyedImage) *Observation {

@@ -184,7 +184,7 @@ func (s *simulation) reconcileProduction(t time.Duration) {
 			for _, p := range w.pods {
 				survey.AddPod(w.build(p))
 			}
-			survey.AddImage(candorv1alpha1.Artifact{Repository: "shop/web", Tag: w.tagAt(t), Digest: "sha256:" + w.tagAt(t)})
+			survey.AddImage(candorv1alpha1.Artifact{Repository: "shop/web", Tag: w.tagAt(t), Digest: "sha256:" + w.tagAt(t)}, candorv1alpha1.AffectedContainer{})
 			facts.Surveys[w.namespace] = survey
 		}
 	}

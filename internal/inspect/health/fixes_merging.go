@@ -6,9 +6,9 @@ package health
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/merge"
@@ -28,22 +28,34 @@ func checkMerging(c *Cluster, check *Check) {
 			continue
 		}
 
-		if _, err := merge.ScheduleOf(p.Merge); err != nil {
-			check.add(Failed, p.name, fmt.Sprintf("Candor merges nothing until you correct spec.fixes.merge.%v.", err))
-		}
+		checkMergeSchedule(c, check, p)
 		if p.Merge.NamespaceSelector != nil {
 			checkMergeSelector(c, check, p)
 		}
 		if operating, s := c.operatingPolicy(); operating.Spec.Mode == candorv1alpha1.ModeAudit {
 			check.add(Warning, s.name, "The mode is Audit, so Candor merges nothing. To allow merges, change spec.mode.")
 		}
-		if p.Rules == nil || ptr.Deref(p.Rules.MinimumAgeHours, 0) == 0 {
+		if p.MinimumAge() == 0 {
 			check.add(Warning, p.name, "Candor can merge a release as soon as it is published, before a malicious one is withdrawn. "+
-				"Set spec.fixes.rules.minimumAgeHours, for example to 72.")
+				"Raise or remove spec.fixes.rules.minimumAgeHours.")
 		}
 	}
 
 	checkMergeHolds(c, check)
+}
+
+func checkMergeSchedule(c *Cluster, check *Check, p fixPolicy) {
+	schedule, err := merge.ScheduleOf(p.Merge)
+	if err != nil {
+		check.add(Failed, p.name, fmt.Sprintf("Candor merges nothing until you correct spec.fixes.merge.%v.", err))
+		return
+	}
+
+	isOpen := func(t time.Time) bool { return !schedule.FirstMatch(t).After(t) }
+	if next := schedule.FirstMatch(c.Now); !isOpen(next.Add(-time.Minute)) && !isOpen(next.Add(time.Minute)) {
+		check.add(Warning, p.name, "spec.fixes.merge.schedule allows only one minute at a time, which is too short for most merges. "+
+			"To allow whole hours, start it with *.")
+	}
 }
 
 func checkMergeSelector(c *Cluster, check *Check, p fixPolicy) {

@@ -4,10 +4,8 @@
 package triage
 
 import (
+	"slices"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -19,58 +17,19 @@ type FixingMerge struct {
 	Merger      candorv1alpha1.Merger `json:"merger"`
 }
 
-// Mergers finds out who has merged a fix. Only the ImageUpdate records that, so the answer ends with it.
-type Mergers map[types.NamespacedName][]mergedRollout
-
-type mergedRollout struct {
-	FixingMerge
-	tag, digest string
-}
-
-// NewMergers indexes the ImageUpdates of one cluster.
-func NewMergers(updates []candorv1alpha1.ImageUpdate) Mergers {
-	mergers, automatic := Mergers{}, listAutomaticMerges(updates)
-	for i := range updates {
-		u := &updates[i]
-		for _, e := range u.Status.PullRequestHistory {
-			merged := FixingMerge{e.URL, candorv1alpha1.MergerPerson}
-			if automatic.Has(e.URL) {
-				merged.Merger = candorv1alpha1.MergerCandor
-			}
-
-			for _, r := range u.Status.Rollouts {
-				if e.State == candorv1alpha1.PullRequestMerged && e.Version == r.Version() {
-					key := types.NamespacedName{Namespace: u.Namespace, Name: r.Container.Finding}
-					mergers[key] = append(mergers[key], mergedRollout{merged, r.Tag, r.Digest})
-				}
-			}
-		}
-	}
-	return mergers
-}
-
-// Find returns the merge that has brought an image to f's container, or the zero value. fixedBy names the image as f's history does.
-func (m Mergers) Find(f *candorv1alpha1.Finding, fixedBy string) FixingMerge {
+// FindFixingMerge returns the merge that has brought an image to f's container, or the zero value. fixedBy names the image as f's history
+// does.
+func FindFixingMerge(merges nextstep.MergesByFinding, f *candorv1alpha1.Finding, fixedBy string) FixingMerge {
 	name, digest, hasDigest := strings.Cut(fixedBy, "@")
 
-	var found FixingMerge
-	for _, r := range m[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}] {
-		isSameImage := strings.HasSuffix(name, ":"+r.tag)
+	for _, m := range slices.Backward(merges.ListFor(f)) {
+		isSameImage := strings.HasSuffix(name, ":"+m.Tag)
 		if hasDigest {
-			isSameImage = digest == r.digest
+			isSameImage = digest == m.Digest
 		}
 		if isSameImage {
-			found = r.FixingMerge
+			return FixingMerge{m.URL, m.Merger}
 		}
 	}
-	return found
-}
-
-// listAutomaticMerges returns the addresses of Candor's own merges. Of the images that share a pull request, only one records that.
-func listAutomaticMerges(updates []candorv1alpha1.ImageUpdate) sets.Set[string] {
-	addresses := sets.New[string]()
-	for _, merged := range nextstep.ListMerges(updates) {
-		addresses.Insert(merged.URL)
-	}
-	return addresses
+	return FixingMerge{}
 }

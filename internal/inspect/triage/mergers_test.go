@@ -32,14 +32,20 @@ func TestTheHistorySaysWhoMerged(t *testing.T) {
 			[]candorv1alpha1.ImageUpdate{update("web", "url: pull/1"), update("api", "url: pull/1, automatic: true")}, "Candor", "Candor merged",
 		},
 	} {
-		g, mergers := NewWithT(t), NewMergers(test.updates)
+		g, merges := NewWithT(t), nextstep.IndexMerges(test.updates)
 		g.Expect(ListUpdateSteps(&f, test.updates, noon)).To(HaveExactElements(HaveField("Reason", ContainSubstring(test.text))), name)
 
 		for _, image := range []string{"web:1.0.1", "web:1.0.1@sha256:a", "web@sha256:a"} {
-			g.Expect(mergers.Find(&f, image)).To(Equal(FixingMerge{"pull/1", test.merger}), name)
+			g.Expect(FindFixingMerge(merges, &f, image)).To(Equal(FixingMerge{"pull/1", test.merger}), name)
 		}
 		for _, image := range []string{"", "web:11.0.1", "web:1.0.1@sha256:b"} {
-			g.Expect(mergers.Find(&f, image)).To(BeZero(), name)
+			g.Expect(FindFixingMerge(merges, &f, image)).To(BeZero(), name)
+		}
+
+		later := f.DeepCopy()
+		later.Status.Merges = merges.ListFor(later)
+		for _, remaining := range [][]candorv1alpha1.ImageUpdate{test.updates[:1], nil} {
+			g.Expect(FindFixingMerge(nextstep.IndexMerges(remaining), later, "web:1.0.1")).To(Equal(FixingMerge{"pull/1", test.merger}), name)
 		}
 	}
 }

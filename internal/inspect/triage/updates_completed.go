@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
@@ -47,7 +48,7 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 	}
 	byImage := map[string]*CompletedUpdate{}
 	ids := map[string]sets.Set[string]{}
-	failing, mergers := FindFailedRollouts(updates), NewMergers(updates)
+	failing, merges := FindFailedRollouts(updates), nextstep.IndexMerges(updates)
 
 	for _, f := range selected {
 		if failing.Has(f) {
@@ -70,7 +71,7 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 			u := byImage[item.FixedBy]
 			u.Fixed = ids[item.FixedBy].Insert(history.Key(item.ID)).Len()
 			u.add(f, item.ClosedTime.UTC())
-			if merged := mergers.Find(f, item.FixedBy); merged.Merger != "" && !slices.Contains(u.Merges, merged) {
+			if merged := FindFixingMerge(merges, f, item.FixedBy); merged.Merger != "" && !slices.Contains(u.Merges, merged) {
 				u.Merges = append(u.Merges, merged)
 			}
 		}

@@ -45,7 +45,7 @@ var pullRequestRows = map[candorv1alpha1.PullRequestState]struct{ name, format s
 // ImageUpdate. updates can include those of other Findings.
 func ListUpdateSteps(f *candorv1alpha1.Finding, updates []candorv1alpha1.ImageUpdate, now time.Time) []UpdateStep {
 	var all []happening
-	automatic := listAutomaticMerges(updates)
+	automatic := nextstep.ListMergedURLs(updates)
 	for i := range updates {
 		if u := &updates[i]; isUpdateOf(u, f) {
 			all = slices.Concat(all, listPullRequests(u, automatic), listRollouts(u, f), listBadResults(u, updates))

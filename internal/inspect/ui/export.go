@@ -107,7 +107,7 @@ func (e *Export) findMerge(r *triage.Record) triage.FixingMerge {
 	if !r.IsFixed() {
 		return triage.FixingMerge{}
 	}
-	return e.view.indexOf(r).mergers.Find(r.Finding, r.FixedBy)
+	return triage.FindFixingMerge(e.view.indexOf(r).merges, r.Finding, r.FixedBy)
 }
 
 // notInFileName matches the characters that some file systems or browsers do not accept.

@@ -29,7 +29,7 @@ type index struct {
 	// findings maps NAMESPACE/NAME to a Finding.
 	findings map[string]*triage.Problem
 	updates  nextstep.Index
-	mergers  triage.Mergers
+	merges   nextstep.MergesByFinding
 	// ranked has all Findings, most urgent first.
 	ranked     []*triage.Problem
 	records    map[*candorv1alpha1.Finding][]*triage.Record
@@ -64,7 +64,7 @@ func indexFindings(name string, s *load.Snapshot) *index {
 	x := &index{
 		Snapshot: s, context: name, updates: nextstep.NewIndex(s.Updates, s.Time), exploits: map[string]*candorv1alpha1.ExploitedVulnerability{},
 		records: make(map[*candorv1alpha1.Finding][]*triage.Record, len(s.Findings)), hasOwners: s.Ownership.Label != "" || triage.HasOwners(s.Findings),
-		mergers: triage.NewMergers(s.Updates),
+		merges: nextstep.IndexMerges(s.Updates),
 	}
 	for i := range s.Findings {
 		f := &s.Findings[i]

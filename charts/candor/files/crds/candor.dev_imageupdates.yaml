@@ -1580,6 +1580,12 @@ spec:
                 maxItems: 32
                 type: array
                 x-kubernetes-list-type: atomic
+              firstSearchTime:
+                description: firstSearchTime is the time of the first search in searchedScope.
+                  Candor has known a candidate without firstSeenTime since then.
+                format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                type: string
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -3144,8 +3150,8 @@ spec:
                         description: |-
                           reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
                           OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
-                          AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server,
-                          Schedule, Previous, Canary, Confirming or Due.
+                          AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age, Checks, NotReady, Rules,
+                          Server, Schedule, Previous, Canary, Confirming or Due.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -3643,7 +3649,8 @@ spec:
                     type: string
                   stagingCheckTime:
                     description: stagingCheckTime is set if the check has also read
-                      staging's Pods, as it does just before an automatic merge.
+                      staging's Pods and its files in Git, as it does just before
+                      an automatic merge.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string

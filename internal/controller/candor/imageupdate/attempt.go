@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// renderAttempt keeps status.rendering during one search for a chart.
+// renderAttempt keeps status.rendering during one search for a chart, or for a revert in staging.
 type renderAttempt struct {
 	client  client.Client
 	clock   clock.PassiveClock

@@ -282,9 +282,17 @@ func (r *Reconciler) readRelease(
 func (r *Reconciler) readGit(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, d origins.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Query, error) {
-	request := gitaccess.Request{Update: u, Settings: settings, Deployment: &d}
-	if u.Status.PullRequest != nil {
-		request.Record = *u.Status.PullRequest
+	git, err := r.openGit(ctx, gitaccess.Request{Update: u, Settings: settings, Deployment: &d})
+	if err != nil {
+		return nil, err
+	}
+	return git.ReadRelease(ctx, attempt.begin)
+}
+
+// openGit adds the ImageUpdate's record and the allowed hosts to the request.
+func (r *Reconciler) openGit(ctx context.Context, request gitaccess.Request) (*gitaccess.Session, error) {
+	if record := request.Update.Status.PullRequest; record != nil {
+		request.Record = *record
 	}
 	operating, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -293,11 +301,7 @@ func (r *Reconciler) readGit(
 	if operating != nil {
 		request.AllowedHosts = operating.Spec.AllowedGitHosts
 	}
-	git, err := r.Charts.Git.Open(ctx, request)
-	if err != nil {
-		return nil, err
-	}
-	return git.ReadRelease(ctx, attempt.begin)
+	return r.Charts.Git.Open(ctx, request)
 }
 
 // needsGit reports whether Git can be read, and may have a chart or values that the cluster does not show.

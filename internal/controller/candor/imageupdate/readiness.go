@@ -31,7 +31,7 @@ func (r *Reconciler) renewScan(_ context.Context, p *progress) error {
 }
 
 // renewReadiness checks the tags of a pull request that could be ready. If one has moved, a search finds the new image. Before an
-// automatic merge, it also reads staging's Pods.
+// automatic merge, it also reads staging.
 func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
 	claimed := judgment.FindClaimed(u)
@@ -51,10 +51,8 @@ func (r *Reconciler) renewReadiness(ctx context.Context, p *progress) error {
 		return check.Err
 	}
 
-	hadTrouble := u.Status.Readiness != nil && u.Status.Readiness.TroubleInStaging // only another reading can end it
-	if check.HasReadStaging = confirmsMerge || hadTrouble; check.HasReadStaging {
-		var err error
-		if check.HasTroubleInStaging, err = r.staging.hasTrouble(ctx, p, claimed); err != nil {
+	if confirmsMerge || judgment.MustReadStagingAgain(u) {
+		if err := r.readStaging(ctx, p, claimed, &check); err != nil {
 			return err
 		}
 	}

@@ -122,12 +122,6 @@ func (r stagingReader) markAlarms(ctx context.Context, u *candorv1alpha1.ImageUp
 	return nil
 }
 
-// hasTrouble reads staging's Pods now.
-func (r stagingReader) hasTrouble(ctx context.Context, p *progress, c *candorv1alpha1.Candidate) (bool, error) {
-	facts, err := r.readFacts(ctx, p, confirmationAge)
-	return facts != nil && facts.HasTrouble(p.u, c), err
-}
-
 // readFacts returns nil if the update waits for no staging. maxAge applies to the reading of the Pods.
 func (r stagingReader) readFacts(ctx context.Context, p *progress, maxAge time.Duration) (*staging.Facts, error) {
 	u, after := p.u, p.settings.After
@@ -219,7 +213,8 @@ func (r stagingReader) survey(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		return nil, err
 	}
 	for _, report := range reported {
-		survey.AddImage(report.image)
+		user := report.subject
+		survey.AddImage(report.image, candorv1alpha1.AffectedContainer{Kind: user.Kind, Name: user.Name, Container: user.Container})
 	}
 
 	r.surveys.Add(key, survey, surveyTTL)

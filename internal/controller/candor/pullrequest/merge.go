@@ -82,10 +82,6 @@ func (c *check) readHold(ctx context.Context) error {
 
 // merge merges the judged commit. After any error but a refusal, the record keeps the request, and the next check reads its result.
 func (c *check) merge(ctx context.Context) error {
-	if err := c.checkEarlierMerges(ctx); err != nil {
-		return err
-	}
-
 	c.commentOnEvidence(ctx)
 	if err := c.confirm(ctx); err != nil {
 		return err

@@ -31,6 +31,7 @@ func (f *fixture) enableMerges() {
 	f.edit(f.policy, func() {
 		f.policy.Spec.Fixes.After = &candorv1alpha1.Staging{NamespaceSelector: &metav1.LabelSelector{MatchLabels: labels}}
 		f.policy.Spec.Fixes.Merge = &candorv1alpha1.MergePolicy{Schedule: "* * * * *"}
+		f.policy.Spec.Fixes.Rules = &candorv1alpha1.FixRules{MinimumAgeHours: new(int32(0))}
 	})
 }
 
@@ -312,27 +313,6 @@ func TestAPersonsMergeGetsNoPullRequestThatGoesBack(t *testing.T) {
 
 	f.expectStates("merged")
 	f.Expect(u.Status.PullRequestHistory).To(HaveEach(HaveField("Automatic", false)))
-}
-
-func TestARevertForAnotherNamespaceCountsBeforeItIsDeployed(t *testing.T) {
-	for _, isReverted := range []bool{false, true} {
-		f := newFixture(t)
-		f.enableMerges()
-		f.git.Commit("main", map[string]string{"copy.yaml": deployment("copy", "copy:1.0.0")})
-		web := f.openToMerge("web")
-		f.expectMerged(web, time.Hour)
-		f.recordRollout(web, candorv1alpha1.RolloutRunning)
-
-		u := f.addUpdate("shop", "copy") // the same digest under another name
-		f.judge(u, *web.Status.Proposal)
-		f.expect(u, 0, "PullRequestOpen")
-		if isReverted {
-			f.git.Commit("main", files)
-		}
-
-		f.tend(u, time.Hour)
-		f.Expect(f.git.PullRequests()[1].MergedByAPI).To(Equal(!isReverted))
-	}
 }
 
 // newCluster returns a fixture for a named cluster that deploys one directory, and follows the cluster "staging".

@@ -17,10 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
-	"github.com/candor-dev/candor/internal/fixes/merge"
 	"github.com/candor-dev/candor/internal/fixes/pullrequest"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // revertRetry is the time until Candor repeats a failed request for a revert. A workload is failing meanwhile.
@@ -126,62 +124,23 @@ func (c *check) openRevert(ctx context.Context, git *gitaccess.Session, branch s
 	})
 }
 
-// mergedFile is a file that one of Candor's merges has changed.
-type mergedFile struct {
-	file              forge.File
-	original, current []byte
-	changes           []manifest.LineChange
-}
-
-func readMergedFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]mergedFile, error) {
+// restoreFiles needs no rendering, so a chart repository that is down does not hold up the way back.
+func restoreFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]forge.ChangedFile, error) {
 	changes, before, now := manifest.ParseDiff(m.Diff), git.TreeAt(m.BaseCommit), git.Tree()
 
-	var files []mergedFile
+	var files []forge.ChangedFile
 	for _, name := range slices.Sorted(maps.Keys(changes)) {
 		original, originalErr := before.Find(ctx, name)
 		current, err := now.Find(ctx, name)
 		if err := cmp.Or(originalErr, err); err != nil {
 			return nil, err
 		}
-		files = append(files, mergedFile{now.File(name), original, current, changes[name]})
-	}
-	return files, nil
-}
 
-// restoreFiles needs no rendering, so a chart repository that is down does not hold up the way back.
-func restoreFiles(ctx context.Context, git *gitaccess.Session, m *candorv1alpha1.AutomaticMerge) ([]forge.ChangedFile, error) {
-	merged, err := readMergedFiles(ctx, git, m)
-	if err != nil {
-		return nil, err
-	}
-
-	var files []forge.ChangedFile
-	for _, f := range merged {
-		restored, isRestored := manifest.Restore(f.original, f.current, f.changes)
+		restored, isRestored := manifest.Restore(original, current, changes[name])
 		if !isRestored {
 			return nil, errChangedSince
 		}
-		files = append(files, forge.ChangedFile{File: f.file, Content: restored})
+		files = append(files, forge.ChangedFile{File: now.File(name), Content: restored})
 	}
 	return files, nil
-}
-
-// checkEarlierMerges returns a fault if a user has reverted the release for another namespace. The cluster shows that only once the
-// revert is deployed.
-func (c *check) checkEarlierMerges(ctx context.Context) error {
-	facts := c.surroundings
-	facts.Update = c.withRecord()
-
-	for _, m := range merge.ListEarlier(facts) {
-		files, err := readMergedFiles(ctx, c.git, m)
-		if err != nil && !forge.IsNotFound(err) { // a rewritten history can lack the commit
-			return c.git.Explain("read branch "+c.git.Base, err)
-		}
-
-		if slices.ContainsFunc(files, func(f mergedFile) bool { return manifest.IsUndone(f.original, f.current, f.changes) }) {
-			return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
-				"Candor does not merge pull request %s, because a user has reverted this version for another namespace. Deploy that revert.", c.record.URL)
-		}
-	}
-	return nil
 }
