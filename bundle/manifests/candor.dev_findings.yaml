@@ -1974,6 +1974,40 @@ spec:
                 format: date-time
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
+              merges:
+                description: |-
+                  merges lists the latest pull requests that have given the container a proposed image, oldest first. Candor adds each when it deletes
+                  the ImageUpdate that has recorded it.
+                items:
+                  description: DeployedMerge is a merged pull request, with the image
+                    that it has given a container.
+                  properties:
+                    digest:
+                      description: digest is the digest of the image.
+                      maxLength: 160
+                      type: string
+                    merger:
+                      description: merger is Candor, or Person for a user or another
+                        tool.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    tag:
+                      description: tag is the tag of the image.
+                      maxLength: 128
+                      type: string
+                    url:
+                      description: url is the address of the pull request.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                  required:
+                  - merger
+                  - url
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               notified:
                 description: notified is deprecated. Candor moves the value to notifiedStates.
                   This field is internal to Candor.

@@ -1581,6 +1581,12 @@ spec:
                 maxItems: 32
                 type: array
                 x-kubernetes-list-type: atomic
+              firstSearchTime:
+                description: firstSearchTime is the time of the first search in searchedScope.
+                  Candor has known a candidate without firstSeenTime since then.
+                format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                type: string
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -3144,9 +3150,9 @@ spec:
                       reason:
                         description: |-
                           reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
-                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
-                          AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Checks, NotReady, Rules, Server,
-                          Schedule, Previous, Canary, Confirming or Due.
+                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, StagingInDoubt, NoProbe,
+                          VolumeClaim, Unfollowed, AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age,
+                          Checks, NotReady, Rules, Server, Schedule, Previous, Canary, Confirming or Due.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -3644,7 +3650,15 @@ spec:
                     type: string
                   stagingCheckTime:
                     description: stagingCheckTime is set if the check has also read
-                      staging's Pods, as it does just before an automatic merge.
+                      staging's Pods and its files in Git, as it does just before
+                      an automatic merge.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  stagingDoubtTime:
+                    description: stagingDoubtTime is the time since which Git has
+                      had an earlier version for staging, or has not shown staging's
+                      files.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
@@ -3756,8 +3770,9 @@ spec:
                 - nextTime
                 type: object
               rendering:
-                description: rendering is set while the search for candidates renders
-                  a release, and after a restart has interrupted the rendering.
+                description: |-
+                  rendering is set while Candor renders a release for a search, or staging's files before a merge, and after a restart has interrupted
+                  the rendering.
                 properties:
                   interruptions:
                     description: interruptions is the number of consecutive earlier

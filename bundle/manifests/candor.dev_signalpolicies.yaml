@@ -452,7 +452,8 @@ spec:
                       minimumAgeHours:
                         description: |-
                           minimumAgeHours is the age that an image must have before Candor proposes it, unless it removes an exploited vulnerability. The age
-                          counts from when Candor first saw the digest, or from a credible build date if the digest was there at the first search. Defaults to 0.
+                          counts from when Candor first saw the digest, or from a credible build date if the digest was there at the first search. An
+                          automatic merge never relies on a build date. Defaults to 72 in a policy with fixes.merge, and otherwise to 0.
                         format: int32
                         maximum: 2160
                         minimum: 0

@@ -516,7 +516,8 @@ type ImageUpdateStatus struct {
 	// +optional
 	RegistryCheck *RegistryCheck `json:"registryCheck,omitempty"`
 
-	// rendering is set while the search for candidates renders a release, and after a restart has interrupted the rendering.
+	// rendering is set while Candor renders a release for a search, or staging's files before a merge, and after a restart has interrupted
+	// the rendering.
 	// +optional
 	Rendering *RenderAttempt `json:"rendering,omitempty"`
 

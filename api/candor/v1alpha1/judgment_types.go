@@ -115,6 +115,10 @@ type Readiness struct {
 	// +optional
 	TroubleInStaging bool `json:"troubleInStaging,omitempty"`
 
+	// stagingDoubtTime is the time since which Git has had an earlier version for staging, or has not shown staging's files.
+	// +optional
+	StagingDoubtTime metav1.Time `json:"stagingDoubtTime,omitzero"`
+
 	// message is the cause if the latest check has failed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

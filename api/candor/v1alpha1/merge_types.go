@@ -82,6 +82,8 @@ const (
 	MergeObstacle MergeReason = "Obstacle"
 	// MergeUnproven means that the namespace's own staging has not proven the digest.
 	MergeUnproven MergeReason = "Unproven"
+	// MergeStagingInDoubt means that for a day, Git has had an earlier version for staging, or has not shown staging's files.
+	MergeStagingInDoubt MergeReason = "StagingInDoubt"
 	// MergeNoProbe means that a workload outside staging has no readiness probe.
 	MergeNoProbe MergeReason = "NoProbe"
 	// MergeVolumeClaim means that a workload outside staging has a volume claim.
@@ -135,9 +137,9 @@ type MergePlan struct {
 	Merger Merger `json:"merger,omitempty"`
 
 	// reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
-	// OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
-	// AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age, Checks, NotReady, Rules,
-	// Server, Schedule, Previous, Canary, Confirming or Due.
+	// OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, StagingInDoubt, NoProbe,
+	// VolumeClaim, Unfollowed, AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age,
+	// Checks, NotReady, Rules, Server, Schedule, Previous, Canary, Confirming or Due.
 	// +required
 	Reason MergeReason `json:"reason,omitempty"`
 

@@ -3149,9 +3149,9 @@ spec:
                       reason:
                         description: |-
                           reason is the first condition that is not met. For a person, it is NotSelected, InvalidSchedule, NotOwn, Unverified,
-                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, NoProbe, VolumeClaim, Unfollowed,
-                          AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age, Checks, NotReady, Rules,
-                          Server, Schedule, Previous, Canary, Confirming or Due.
+                          OtherEnvironments, OtherClusters, BeyondScope, TooNew, NeedsReview, FailedBefore, Obstacle, Unproven, StagingInDoubt, NoProbe,
+                          VolumeClaim, Unfollowed, AlreadyFailing, Refused, ChecksUnknown or NotDeployed. For Candor, it is Requested, Audit, Paused, Age,
+                          Checks, NotReady, Rules, Server, Schedule, Previous, Canary, Confirming or Due.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -3654,6 +3654,13 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  stagingDoubtTime:
+                    description: stagingDoubtTime is the time since which Git has
+                      had an earlier version for staging, or has not shown staging's
+                      files.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   troubleInStaging:
                     description: troubleInStaging is true if those Pods have crashed
                       with the version, or do not work with it. Candor then does not
@@ -3762,8 +3769,9 @@ spec:
                 - nextTime
                 type: object
               rendering:
-                description: rendering is set while the search for candidates renders
-                  a release, and after a restart has interrupted the rendering.
+                description: |-
+                  rendering is set while Candor renders a release for a search, or staging's files before a merge, and after a restart has interrupted
+                  the rendering.
                 properties:
                   interruptions:
                     description: interruptions is the number of consecutive earlier

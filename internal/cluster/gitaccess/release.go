@@ -4,7 +4,9 @@
 package gitaccess
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -98,14 +100,16 @@ func (s *Session) ListImages(ctx context.Context, chartVersion string, beforeRen
 	}
 
 	found, err := s.findRoots(ctx, s.Tree(), q, beforeRender)
-	return found.images, err
+	return found.images, cmp.Or(err, found.unrendered)
 }
 
 // foundRoots is a result of findRoots.
 type foundRoots struct {
 	sources []render.Source
 	images  []manifest.Image
-	basis   Basis
+	// unrendered is set if the files are at fault, so that they may yield the containers after all.
+	unrendered error
+	basis      Basis
 }
 
 // findRoots returns the roots that yield the query's containers. It renders them again only if their Basis has changed.
@@ -128,7 +132,10 @@ func (s *Session) findRoots(ctx context.Context, tree render.Tree, q manifest.Qu
 		return foundRoots{}, err
 	}
 
-	found := foundRoots{sources, result.InGit, experiment.Basis(q)}
+	found := foundRoots{sources: sources, images: result.InGit, basis: experiment.Basis(q)}
+	if result.Outcome == manifest.NotRendered || result.Outcome == manifest.Ambiguous {
+		found.unrendered = errors.New(result.Message)
+	}
 	s.caches().roots.Add(key, found, rootsOverhead+len(fmt.Sprint(found)))
 	return found, nil
 }

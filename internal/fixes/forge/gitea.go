@@ -307,7 +307,6 @@ func (g *gitea) hasPushed(ctx context.Context, user User, day string) (bool, err
 	return false, nil
 }
 
-// ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
 type giteaChange struct {
 	Filename string
 	Changes  int
@@ -324,6 +323,7 @@ func (g *gitea) ListChangedFiles(ctx context.Context, number int64) ([]string, e
 	return listPaths(files, func(file giteaChange) string { return file.Filename }), err
 }
 
+// ListChangedLines first reads the ref from which Gitea takes the diff, because that ref follows the branch with a delay.
 func (g *gitea) ListChangedLines(ctx context.Context, pull *PullRequest) ([]string, error) {
 	commit, err := g.readPullRef(ctx, pull.Number)
 	if err != nil {

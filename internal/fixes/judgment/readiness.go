@@ -4,11 +4,13 @@
 package judgment
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -86,13 +88,10 @@ const (
 	Unreadable
 )
 
-// MustReadStagingAgain reports whether the last reading of staging can have caused an objection, which only another one can end.
+// MustReadStagingAgain reports whether the last reading of staging has caused an objection, which only another one can end.
 func MustReadStagingAgain(u *candorv1alpha1.ImageUpdate) bool {
 	stored := u.Status.Readiness
-	if stored == nil || stored.StagingCheckTime.IsZero() {
-		return false
-	}
-	return stored.TroubleInStaging || stored.Message != ""
+	return stored != nil && (stored.TroubleInStaging || !stored.StagingDoubtTime.IsZero())
 }
 
 // NewReadiness returns the value for u's status.readiness after a check of c's tags.
@@ -103,6 +102,9 @@ func NewReadiness(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, ch
 	scanEnd := c.ScanTime.Add(ScanLifetime)
 	if check.HasReadStaging {
 		next.StagingCheckTime, next.TroubleInStaging = metav1.NewTime(now), check.HasTroubleInStaging
+	}
+	if check.StagingInGit != NotReverted {
+		next.StagingDoubtTime = cmp.Or(ptr.Deref(stored, candorv1alpha1.Readiness{}).StagingDoubtTime, metav1.NewTime(now))
 	}
 
 	switch {

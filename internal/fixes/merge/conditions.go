@@ -116,6 +116,11 @@ var handOvers = []condition{
 		isUnmet: func(s *subject) bool { return !s.isProven() && !imageupdate.AwaitsStaging(s.candidate) },
 	},
 	{
+		// A pipeline can also set staging's version without a commit.
+		reason: candorv1alpha1.MergeStagingInDoubt, skipsStaging: true, clause: "for a day, Git has not shown that staging keeps this version",
+		isUnmet: func(s *subject) bool { return s.isOverdue(readinessOf(s.Update).StagingDoubtTime) },
+	},
+	{
 		reason: candorv1alpha1.MergeVolumeClaim, skipsStaging: true,
 		clause:  "a workload has a volume claim, and going back cannot undo a migration of its data",
 		isUnmet: hasRisk(candorv1alpha1.RiskVolumeClaim),
@@ -266,11 +271,13 @@ func (s *subject) isReady() bool {
 	return hasSameTags && isUnopposed && s.record.Digest == s.candidate.Digest && judgment.ReadRecorded(s.Update).At(s.Now).Effect == judgment.Allow
 }
 
-func (s *subject) hasUnknownChecks() bool {
-	isOverdue := func(since metav1.Time) bool { return !since.IsZero() && s.Now.Sub(since.Time) >= Patience }
-	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && isOverdue(s.checks.HoldTime)
+func (s *subject) isOverdue(since metav1.Time) bool {
+	return !since.IsZero() && s.Now.Sub(since.Time) >= Patience
+}
 
-	return isOverdue(s.checks.PendingTime) || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
+func (s *subject) hasUnknownChecks() bool {
+	isUnreported := s.checks.Hold == candorv1alpha1.HoldPending && s.isOverdue(s.checks.HoldTime)
+	return s.isOverdue(s.checks.PendingTime) || isUnreported || s.record.Caveat == candorv1alpha1.CaveatChecksUnreadable
 }
 
 // checksTime returns the time by which all checks of the commit have appeared.

@@ -327,7 +327,7 @@ func (m *manager) renewReadiness(u *update) bool {
 func (m *manager) isReverted(user staging.User) bool {
 	workloads := m.inNamespace[user.Namespace]
 	w := workloads[slices.IndexFunc(workloads, func(w *workload) bool { return w.image.name == user.Container.Name })]
-	return staging.IsReverted(manifest.Image{Tag: user.Image.Tag}, []manifest.Image{{Tag: w.inGit.tag()}})
+	return staging.IsReverted(user.Proven, []manifest.Image{{Tag: w.inGit.tag()}})
 }
 
 // retire deletes an obsolete ImageUpdate as early as the controller does.

@@ -227,6 +227,12 @@ func stagingInGit(state judgment.StagingInGit) change {
 
 var aboutStaging = []situation{
 	{"Flux has yet to deploy a revert in staging", stagingInGit(judgment.Reverted), waitsFor(candorv1alpha1.MergeNotReady)},
+	{"staging has not deployed its revert for a day", afterwards(func(f *fixture) {
+		f.tagCheck.StagingInGit = judgment.Reverted
+		for _, checked := range []metav1.Time{ago(day), ago(0)} {
+			f.Update.Status.Readiness = judgment.NewReadiness(f.Update, f.candidate(), f.tagCheck, checked.Time)
+		}
+	}), handsOver(candorv1alpha1.MergeStagingInDoubt)},
 	{"staging's Git server is down", stagingInGit(judgment.Unreadable), waitsFor(candorv1alpha1.MergeNotReady)},
 	{"staging's trial goes on", stagingIs(candorv1alpha1.StagingOnTrial), waitsFor(candorv1alpha1.MergeNotReady)},
 	{"staging has no replicas", stagingIs(candorv1alpha1.StagingPending), waitsFor(candorv1alpha1.MergeNotReady)},
@@ -372,7 +378,7 @@ func TestThePlanIsThatOfACarefulPerson(t *testing.T) {
 func TestStagingSkipsOnlyTheConditionsThatProtectProduction(t *testing.T) {
 	skipped := []candorv1alpha1.MergeReason{
 		candorv1alpha1.MergeUnproven, candorv1alpha1.MergeVolumeClaim, candorv1alpha1.MergeNoProbe, candorv1alpha1.MergeUnfollowed,
-		candorv1alpha1.MergeCanary, candorv1alpha1.MergeConfirming,
+		candorv1alpha1.MergeStagingInDoubt, candorv1alpha1.MergeCanary, candorv1alpha1.MergeConfirming,
 	}
 
 	for _, s := range situations {

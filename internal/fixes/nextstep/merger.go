@@ -72,6 +72,9 @@ func (s Step) withPersonsMerge(pr *candorv1alpha1.PullRequestStatus) Step {
 	case pr.External: // the lead says whose it is
 	case s.State == Ready:
 		s.lead, s.body = sayAbout(pr, "Merge ", " yourself, "+because), slices.Concat(hold, s.body)
+	case s.MergeReason == candorv1alpha1.MergeStagingInDoubt:
+		s.State, s.Reason = NeedsPerson, string(s.MergeReason)
+		s.lead = sayAbout(pr, "Decide whether to merge ", ", "+because)
 	case s.MergeReason == candorv1alpha1.MergeNeedsReview: // the lead asks for the review
 	default:
 		s.body = slices.Concat(s.body, say(RoleAction, own("Candor does not merge the pull request itself, "+because)), hold)

@@ -26,8 +26,8 @@ type Survey struct {
 	ownerLabel, owner string
 	// images has the containers with each image. A workload without Pods has none.
 	images map[SurveyedImage]*Observation
-	// users has the containers with each digest.
-	users map[string][]candorv1alpha1.AffectedContainer
+	// users has the containers with each image.
+	users map[SurveyedImage][]candorv1alpha1.AffectedContainer
 }
 
 // SurveyedImage is an image in a namespace.
@@ -40,6 +40,11 @@ type SurveyedImage struct {
 	Chart string
 }
 
+// Artifact returns the image without its labels.
+func (i SurveyedImage) Artifact() candorv1alpha1.Artifact {
+	return candorv1alpha1.Artifact{Registry: i.Registry, Repository: i.Repository, Tag: i.Tag, Digest: i.Digest}
+}
+
 // LabelOfChart returns the value of the label helm.sh/chart.
 func LabelOfChart(chart *candorv1alpha1.ChartUpdate) string {
 	return strings.ReplaceAll(chart.Name+"-"+chart.Version, "+", "_")
@@ -49,7 +54,7 @@ func LabelOfChart(chart *candorv1alpha1.ChartUpdate) string {
 func NewSurvey(now time.Time, ownerLabel, owner string) *Survey {
 	return &Survey{
 		Time: now, owner: owner, ownerLabel: ownerLabel,
-		images: map[SurveyedImage]*Observation{}, users: map[string][]candorv1alpha1.AffectedContainer{},
+		images: map[SurveyedImage]*Observation{}, users: map[SurveyedImage][]candorv1alpha1.AffectedContainer{},
 	}
 }
 
@@ -64,13 +69,14 @@ func (s *Survey) AddPod(source *corev1.Pod) {
 		}
 
 		registry, repository := splitRepository(c.Image)
-		s.observe(SurveyedImage{
+		image := SurveyedImage{
 			Registry: registry, Repository: repository, Tag: p.tag, Digest: p.digest,
 			Owner: cmp.Or(source.Labels[s.ownerLabel], s.owner), Chart: source.Labels["helm.sh/chart"],
-		}).add(p)
+		}
+		s.observe(image).add(p)
 
 		if owner := metav1.GetControllerOfNoCopy(source); owner != nil {
-			s.addUser(p.digest, candorv1alpha1.AffectedContainer{Kind: owner.Kind, Name: owner.Name, Container: c.Name})
+			s.addUser(image, candorv1alpha1.AffectedContainer{Kind: owner.Kind, Name: owner.Name, Container: c.Name})
 		}
 	}
 }
@@ -87,23 +93,24 @@ func splitRepository(reference string) (registry, path string) {
 
 // AddImage notes that a container has an image, whether or not it has Pods now. It must follow AddPod, because a Pod shows more.
 func (s *Survey) AddImage(image candorv1alpha1.Artifact, user candorv1alpha1.AffectedContainer) {
-	if !s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest }) {
-		s.observe(SurveyedImage{Registry: image.Registry, Repository: image.Repository, Tag: image.Tag, Digest: image.Digest, Owner: s.owner})
+	if s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest && s.HasPods(known) }) {
+		return
 	}
-	if !s.HasImage(func(known SurveyedImage) bool { return known.Digest == image.Digest && s.HasPods(known) }) {
-		s.addUser(image.Digest, user)
-	}
+
+	surveyed := SurveyedImage{Registry: image.Registry, Repository: image.Repository, Tag: image.Tag, Digest: image.Digest, Owner: s.owner}
+	s.observe(surveyed)
+	s.addUser(surveyed, user)
 }
 
-func (s *Survey) addUser(digest string, user candorv1alpha1.AffectedContainer) {
-	if !slices.Contains(s.users[digest], user) {
-		s.users[digest] = append(s.users[digest], user)
+func (s *Survey) addUser(image SurveyedImage, user candorv1alpha1.AffectedContainer) {
+	if !slices.Contains(s.users[image], user) {
+		s.users[image] = append(s.users[image], user)
 	}
 }
 
 // ListUsers returns the containers with one of the results of ListImages. Each names the Pod's controller, which can have an owner in turn.
 func (s *Survey) ListUsers(image SurveyedImage) []candorv1alpha1.AffectedContainer {
-	return s.users[image.Digest]
+	return s.users[image]
 }
 
 func (s *Survey) observe(image SurveyedImage) *Observation {

@@ -60,6 +60,10 @@ func (s *Server) setCommit(p *PullRequest, id string) {
 
 // findMergeBase returns the last commit that a pull request shares with its base branch.
 func (s *Server) findMergeBase(p *PullRequest) string {
+	if p.mergeBase != "" {
+		return p.mergeBase
+	}
+
 	inBase := map[string]bool{}
 	for id := s.branches[p.Base]; id != ""; id = s.commits[id].parent {
 		inBase[id] = true

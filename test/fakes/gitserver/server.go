@@ -64,6 +64,8 @@ type PullRequest struct {
 	updates int
 	// previousCommit is the latest earlier commit that had a check, and previousCheck is the state of that check.
 	previousCommit, previousCheck string
+	// mergeBase is set by a fast-forward, after which a real server still shows the changes.
+	mergeBase string
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -280,6 +282,7 @@ func (s *Server) Reopen(number int64) { s.Edit(number, func(p *PullRequest) { p.
 // Merge replaces the base branch with the pull request's branch, and deletes that branch.
 func (s *Server) Merge(number int64) {
 	s.Edit(number, func(p *PullRequest) {
+		p.mergeBase = s.findMergeBase(p)
 		p.State, s.branches[p.Base] = "merged", s.branches[p.Branch]
 		delete(s.branches, p.Branch)
 	})

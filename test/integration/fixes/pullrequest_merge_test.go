@@ -162,6 +162,13 @@ var _ = It("merges nothing that staging's Git has reverted, and remembers who me
 	}
 	p.expectHold(ctx, git, production, image, "Git has an earlier version for staging")
 
+	By("waiting while staging's files are broken, and asking a person after a day")
+	git.Commit("main", map[string]string{staging.name + "/mail.yaml": "image: ["})
+	p.expectHold(ctx, git, production, image, "cannot read staging's files")
+	Expect(p.passWithCI(ctx, git, 24*time.Hour)).To(BeEmpty())
+	p.expectHold(ctx, git, production, image, "Decide whether to merge")
+	Expect(listUpdateRows(ctx, &service{team: production})).To(HaveExactElements(HaveField("State", "NeedsPerson")))
+
 	By("merging once Git has a later version for staging")
 	later := fix
 	later.Tag = "4.0.2"

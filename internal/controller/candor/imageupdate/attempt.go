@@ -21,6 +21,7 @@ type renderAttempt struct {
 	process string
 	u       *candorv1alpha1.ImageUpdate
 
+	hasBegun bool
 	// mustWait is true if an interrupted attempt has prevented a rendering.
 	mustWait bool
 	// isGitUnread is true if the search went without the files in Git.
@@ -31,6 +32,7 @@ type renderAttempt struct {
 
 // begin stores the time of the next attempt, in case the rendering exhausts the container's memory.
 func (a *renderAttempt) begin(ctx context.Context) error {
+	a.hasBegun = true
 	next, err := imageupdate.NextAttempt(a.u.Status.Rendering, a.u, a.process, a.clock.Now())
 	if err != nil {
 		a.mustWait = true

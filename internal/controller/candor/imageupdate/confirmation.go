@@ -6,9 +6,10 @@ package imageupdate
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -16,7 +17,6 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/staging"
@@ -38,7 +38,7 @@ func (r *Reconciler) readStaging(ctx context.Context, p *progress, c *candorv1al
 		return nil
 	}
 
-	search := revertSearch{Reconciler: r, progress: p, candidate: c, start: r.Clock.Now()}
+	search := revertSearch{Reconciler: r, progress: p, candidate: c, start: r.Clock.Now(), checked: sets.New[staging.User]()}
 	search.attempt = &renderAttempt{client: r.Client, clock: r.Clock, process: r.Process, u: p.u}
 	isReverted, err := search.run(ctx, facts)
 
@@ -48,6 +48,10 @@ func (r *Reconciler) readStaging(ctx context.Context, p *progress, c *candorv1al
 		check.StagingInGit = judgment.Unreadable
 	case isReverted:
 		check.StagingInGit = judgment.Reverted
+	}
+
+	if !search.attempt.hasBegun { // the record can be that of an interrupted search for a chart
+		return nil
 	}
 	return search.attempt.end()
 }
@@ -59,6 +63,7 @@ type revertSearch struct {
 	candidate *candorv1alpha1.Candidate
 	attempt   *renderAttempt
 	start     time.Time
+	checked   sets.Set[staging.User]
 }
 
 func (s revertSearch) run(ctx context.Context, facts *staging.Facts) (bool, error) {
@@ -66,8 +71,12 @@ func (s revertSearch) run(ctx context.Context, facts *staging.Facts) (bool, erro
 	defer cancel()
 
 	for _, user := range facts.ListUsers(s.progress.u, s.candidate) {
-		if isReverted, err := s.checkUser(ctx, user); isReverted || err != nil {
-			return isReverted, err
+		switch isReverted, err := s.checkUser(ctx, user); {
+		case err != nil:
+			return false, fmt.Errorf("checking %s %s/%s: %w", user.Container.Kind, user.Namespace, user.Container.Name, err)
+		case isReverted:
+			logf.FromContext(ctx).Info("Found a revert in staging, so the merge waits", "workload", user.Namespace+"/"+user.Container.Name)
+			return true, nil
 		}
 	}
 	return s.checkPullRequests(ctx, facts.ListPullRequests(s.progress.u, s.candidate))
@@ -84,26 +93,33 @@ func (s revertSearch) checkUser(ctx context.Context, user staging.User) (bool, e
 		return false, err
 	}
 
-	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: user.Namespace}}
-	u.Spec.Image = candorv1alpha1.Artifact{Registry: user.Image.Registry, Repository: user.Image.Repository, Tag: user.Image.Tag, Digest: user.Image.Digest}
-	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Kind: workload.Kind, Name: workload.Name, Container: user.Container.Container}}
+	user.Container = candorv1alpha1.AffectedContainer{Kind: workload.Kind, Name: workload.Name, Container: user.Container.Container}
+	if s.checked.Has(user) {
+		return false, nil
+	}
+	s.checked.Insert(user)
 
+	u := &candorv1alpha1.ImageUpdate{Namespace: user.Namespace}
+	u.Spec.Image, u.Spec.Containers = user.Image, []candorv1alpha1.AffectedContainer{user.Container}
 	git, err := s.openGit(ctx, gitaccess.Request{Update: u, Settings: settings, MayShare: true, SharedAfter: s.start})
 	if err != nil {
-		return false, omitMissingSetup(err)
+		return false, omitMissingSetup(git, err)
 	}
 
 	inGit, err := git.ListImages(ctx, ptr.Deref(s.candidate.Chart, candorv1alpha1.ChartUpdate{}).Version, s.attempt.begin)
-	return staging.IsReverted(manifest.Image{Tag: user.Image.Tag, Digest: user.Image.Digest}, inGit), err
+	return staging.IsReverted(user.Proven, inGit), err
 }
 
-// omitMissingSetup returns nil if the policy gives Candor no repository for a workload, as when a pipeline deploys it.
-func omitMissingSetup(err error) error {
-	failure, isFault := errors.AsType[*fault.Fault](err)
-	if isFault && (failure.Kind == fault.Terminal || !imageupdate.ClassifyReason(failure.Reason).IsGitFailure) {
+// omitMissingSetup returns nil if the policy gives Candor no branch for a workload, as when a pipeline deploys it.
+func omitMissingSetup(git *gitaccess.Session, err error) error {
+	switch failure, isFault := errors.AsType[*fault.Fault](err); {
+	case !isFault, failure.Reason == candorv1alpha1.ReasonOriginNotConfirmed: // the deployer may be failing to fetch a revert
+		return err
+	case git.IsRefused(), failure.Kind == fault.Terminal, failure.Reason == candorv1alpha1.ReasonSourcePinned:
 		return nil
+	default:
+		return err
 	}
-	return err
 }
 
 // checkPullRequests reads the files that other clusters have changed, because only those clusters know how to render them.

@@ -17,15 +17,16 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=patch
 
-// keepMerges writes status.merges in the Findings of u's rollouts before u is deleted, because an export names who has merged a fix.
+// keepMerges writes status.merges in the Findings of u's namespace before u is deleted, because an export names who has merged a fix.
+// Only u may know that Candor has merged the pull request of another image.
 func (r *Reconciler) keepMerges(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	var list candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &list, client.InNamespace(u.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing ImageUpdates: %w", err)
 	}
-	index := nextstep.IndexMerges(list.Items)
 
-	for key := range nextstep.IndexMerges([]candorv1alpha1.ImageUpdate{*u}) {
+	index := nextstep.IndexMerges(list.Items)
+	for key := range index {
 		if err := r.storeMerges(ctx, key, index); client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("recording the merges in Finding %s: %w", key, err)
 		}
