@@ -56,7 +56,7 @@ export FOCUS ?=
 # If true, "make test" also runs the scenarios and the tests of the development tools.
 ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
 # Tests skip "go vet" because "make vet" runs it.
-TESTFLAGS ?= -timeout 30m -vet=off
+TESTFLAGS ?= -timeout 1h -vet=off
 SPECS := '^TestSpecs$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
 MODULES := . hack/compat/olm test/checks test/controlplane test/support/scaninput

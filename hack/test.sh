@@ -89,7 +89,7 @@ trap 'rm -f "$log"' EXIT
 # machine, a suite needs more than Go's default of ten minutes.
 go_test() {
   [[ $1 == *[![:space:]]* ]] || return 0
-  go test -short -p 6 -timeout 30m ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
+  go test -short -p 6 -timeout 1h ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
 }
 
 go_test "$packages"

@@ -84,15 +84,15 @@ type workload struct {
 	staging                        *workload
 	hasProbe, hasClaim, sharesFile bool
 
-	// inGit has been there since commitTime, and deployed in the cluster since deployTime. lastGood is where a user goes back to.
+	// Flux deploys inGit at syncTime, and has deployed the other at deployTime. lastGood is where a user goes back to.
 	inGit, deployed, previous, lastGood *release
-	commitTime, deployTime              time.Duration
+	syncTime, deployTime                time.Duration
 	isByCandor                          bool
 	// revertTime is when a user goes back, at the earliest.
 	revertTime time.Duration
 	trials     map[*release]*trial
-	// hasObjected is true if a user has refused an update from lastGood.
-	hasObjected bool
+	// refused is the last release that a user has refused, until that one or a later one is merged.
+	refused *release
 
 	// phase changes with anything that a watch on the Pods would show.
 	phase      int
@@ -256,10 +256,13 @@ func (c *company) advance() {
 
 	for _, w := range c.workloads {
 		if isAtWork && c.now >= w.revertTime {
-			w.hasObjected, w.trialOf(w.inGit).isRefused = true, true
+			w.refused, w.trialOf(w.inGit).isRefused = w.inGit, true
 			c.commit(w, w.lastGood, false)
+			if w.isStaging && !c.keepsCrashing(w) { // without an outage, it can take days until a user notices that Flux is stuck
+				w.syncTime = c.now + c.between(2*tick, 3*day)
+			}
 		}
-		if w.inGit != w.deployed && c.now-w.commitTime >= 2*tick && !c.isSuspended(w.team) {
+		if w.inGit != w.deployed && c.now >= w.syncTime && !c.isSuspended(w.team) {
 			c.deploy(w)
 		}
 		if c.now == w.team.suspension || c.now == w.team.suspension+3*day {
@@ -285,7 +288,7 @@ func (c *company) commit(w *workload, r *release, isByCandor bool) {
 	if w.defectOf(w.inGit) == sound && r != w.lastGood {
 		w.lastGood = w.inGit
 	}
-	w.inGit, w.commitTime, w.isByCandor, w.revertTime, w.hasChanged = r, c.now, isByCandor, never, true
+	w.inGit, w.syncTime, w.isByCandor, w.revertTime, w.hasChanged = r, c.now+2*tick, isByCandor, never, true
 }
 
 // deploy also decides when a user will notice a defect, or will dislike a sound version in staging.
@@ -306,7 +309,7 @@ func (c *company) deploy(w *workload) {
 		w.revertTime = c.now + c.between(day, 4*day)
 	case w.defectOf(w.deployed) != sound:
 		w.revertTime = c.now + w.deployed.delay + c.between(time.Hour, day)
-	case w.isStaging && c.happens(2):
+	case w.isStaging && c.happens(3):
 		w.revertTime = c.now + c.between(time.Hour, 2*day)
 	}
 }
@@ -465,12 +468,17 @@ func (c *company) object(p *pull) {
 }
 
 func (c *company) refuse(p *pull) {
-	p.State, p.workload.hasObjected = forge.Closed, true
-	p.workload.trialOf(p.release).isRefused = true
+	p.State, p.workload.refused = forge.Closed, p.release
+	if p.workload.inGit != p.release { // otherwise, the user closes a duplicate
+		p.workload.trialOf(p.release).isRefused = true
+	}
 }
 
 func (c *company) merge(p *pull, isByCandor bool) {
-	p.State, p.workload.hasObjected = forge.Merged, false
+	p.State = forge.Merged
+	if w := p.workload; w.refused != nil && !w.refused.isAfter(p.release) {
+		w.refused = nil
+	}
 	p.workload.trialOf(p.release).isRefused = false // a user can take a version after all
 	c.commit(p.workload, p.release, isByCandor)
 }

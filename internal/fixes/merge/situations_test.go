@@ -179,6 +179,10 @@ var aboutServers = []situation{
 	{"the server has refused the merge for good", hold(candorv1alpha1.HoldRefused), handsOver(candorv1alpha1.MergeRefused)},
 	{"a rule requires an up-to-date branch", hold(candorv1alpha1.HoldBehind), waitsFor(candorv1alpha1.MergeRules)},
 	{"a rule requires resolved conversations", hold(candorv1alpha1.HoldRule), waitsFor(candorv1alpha1.MergeRules)},
+	{"only another repository has a merge queue", all(hold(""), neighbor(opened, meetsQueue, func(u *candorv1alpha1.ImageUpdate) {
+		u.Status.PullRequest.RepositoryHash = "another"
+	})), waitsFor(candorv1alpha1.MergeServer)},
+	{"only another policy's token has met a queue", all(hold(""), other("other-tenant", "api", opened, meetsQueue)), waitsFor(candorv1alpha1.MergeServer)},
 	{"the rules have not been read yet", hold(""), waitsFor(candorv1alpha1.MergeServer)},
 	{"the pull request may not have been opened", func(f *fixture) { f.record().State = candorv1alpha1.PullRequestReserved }, waitsFor(candorv1alpha1.MergeNotReady)},
 	{"the response to the merge was lost", own(requested), waitsFor(candorv1alpha1.MergeRequested)},
@@ -213,6 +217,13 @@ var aboutFiles = []situation{
 	{"a chart also changes a workload without Findings", workloads(
 		manifest.Workload{Kind: "Deployment", Name: "web", HasProbe: true}, manifest.Workload{Kind: "Deployment", Name: "worker", HasProbe: true},
 	), handsOver(candorv1alpha1.MergeUnfollowed)},
+	{"the chart's other workload has its own ImageUpdate", all(withAPI("Deployment"), neighbor()), mergesNow},
+	{"only another namespace follows a workload of that name", all(withAPI("Deployment"), other("mail-production", "api")), handsOver(candorv1alpha1.MergeUnfollowed)},
+	{"only a workload of another kind is followed", all(withAPI("DaemonSet"), neighbor()), handsOver(candorv1alpha1.MergeUnfollowed)},
+}
+
+func withAPI(kind string) change {
+	return workloads(server, manifest.Workload{Kind: kind, Name: "api", HasProbe: true})
 }
 
 func meetsQueue(u *candorv1alpha1.ImageUpdate) {
@@ -334,6 +345,9 @@ var aboutOtherNamespaces = []situation{
 	{"the canary's Kustomization is suspended", elsewhere(mergedByCandor(time.Hour), suspended), mergesNow},
 	{"the canary finds no node", elsewhere(mergedByCandor(time.Hour), deployed(time.Hour, findsNoNode)), mergesNow},
 	{"the canary is down for an unknown cause", elsewhere(mergedByCandor(time.Hour), deployed(time.Hour, findsNoNode, isDown)), waitsFor(candorv1alpha1.MergeCanary)},
+	{"the canary has been down for a day, for an unknown cause", elsewhere(mergedByCandor(day), deployed(day, findsNoNode, isDown)), mergesNow},
+	{"a user's update of the canary finds no node for one of its workloads", elsewhere(mergedByUser(time.Minute), hasSecondWorkload,
+		deployed(time.Minute, findsNoNode), deployed(time.Minute, func(r *candorv1alpha1.Rollout) { r.Container.Name = "second" })), mergesNow},
 	{"the canary has just crashed", elsewhere(mergedByCandor(time.Hour), deployed(time.Hour, crashes)), handsOver(candorv1alpha1.MergeFailedBefore)},
 	{"the canary has crashed, and has recovered", elsewhere(mergedByCandor(day), deployed(day, crashes, runs)), handsOver(candorv1alpha1.MergeFailedBefore)},
 	{"the canary runs out of memory every few hours", elsewhere(mergedByCandor(day), deployed(day, runs, restarts)), handsOver(candorv1alpha1.MergeFailedBefore)},
