@@ -309,9 +309,9 @@ bench: ## Measure the time, API requests and memory for 10,000 reports, then run
 	$(if $(BENCHFLAGS),,@$(MAKE) --no-print-directory bench-monorepo)
 
 .PHONY: bench-monorepo
-bench-monorepo: ## Count the requests for pull requests under commits, with TEAMS=30 that each run a sidecar and OWN_IMAGES=4
+bench-monorepo: ## Count the requests for pull requests under commits, with TEAMS=30 that each run a sidecar and OWN_IMAGES=4; OWNERS=true sets ownerLabel
 	@$(control_plane); go test -C test/integration/fixes $(TESTFLAGS) -timeout 3h -run=$(SPECS) -ginkgo.label-filter=long -ginkgo.focus='A monorepo' \
-		$(TEAMS:%=-teams=%) $(OWN_IMAGES:%=-own-images=%)
+		$(TEAMS:%=-teams=%) $(OWN_IMAGES:%=-own-images=%) $(OWNERS:%=-owners=%)
 
 .PHONY: bench-ui
 bench-ui: kubectl-candor ## Measure each command of the plugin and each page; needs Linux and kubectl; BENCHFLAGS=--help lists the options

@@ -251,10 +251,9 @@ func ReservationID(u *candorv1alpha1.ImageUpdate) string {
 
 // FindReservation returns a copy of the attempt that has u's ReservationID, or nil.
 func FindReservation(operating *candorv1alpha1.OperatingPolicy, u *candorv1alpha1.ImageUpdate, now time.Time) *candorv1alpha1.PullRequestAttempt {
-	id := ReservationID(u)
 	for _, a := range operating.Status.PullRequestAttempts {
-		if idOf(a) == id && now.Before(a.ExpiryTime.Time) {
-			return &a
+		if a.Namespace == u.Namespace && now.Before(a.ExpiryTime.Time) && idOf(a) == ReservationID(u) {
+			return new(a)
 		}
 	}
 	return nil

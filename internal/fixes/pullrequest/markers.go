@@ -182,10 +182,13 @@ func describeOutcome(outcome candorv1alpha1.ClusterOutcome) string {
 }
 
 func listWritten(pull *forge.PullRequest) []candorv1alpha1.ClusterOutcome {
+	if pull.State != forge.Merged {
+		return nil
+	}
+
 	var outcomes []candorv1alpha1.ClusterOutcome
 	for _, match := range outcomeLine.FindAllStringSubmatch(pull.Body, -1) {
-		isCopied := match[5] != pull.Commit && match[5] != pull.MergeCommit
-		if !isCopied && pull.State == forge.Merged {
+		if isCopied := match[5] != pull.Commit && match[5] != pull.MergeCommit; !isCopied {
 			outcomes = append(outcomes, parseOutcome(match))
 		}
 	}
@@ -221,6 +224,11 @@ func KeepMarkers(pull *forge.PullRequest) *forge.PullRequest {
 func ListOutcomes(u *candorv1alpha1.ImageUpdate, pulls []*forge.PullRequest, cluster string) []candorv1alpha1.ClusterOutcome {
 	var all []candorv1alpha1.ClusterOutcome
 	for _, pull := range pulls {
+		// Each check reads up to 100 descriptions, and the patterns are slow.
+		if !strings.Contains(pull.Body, "<!-- candor update ") && !strings.Contains(pull.Body, "<!-- candor outcome ") {
+			continue
+		}
+
 		outcomes := listWritten(pull)
 		// Gitea forgets the name of a deleted branch. A merge without an outcome only adds a link, so a copied marker can do no harm.
 		isOwn := ownBranch.MatchString(pull.Branch) || pull.State == forge.Merged

@@ -77,6 +77,18 @@ func (q Queue) listRecentAttempts() []recentAttempt {
 	return recent
 }
 
+func newPaceWait() *Wait {
+	return &Wait{
+		Reason:  candorv1alpha1.WaitPace,
+		Message: "Many pull requests are due at once, so Candor spreads them to stay within GitHub's rate limits. The most urgent ones open first.",
+	}
+}
+
+func awaitsPace(u *candorv1alpha1.ImageUpdate) bool {
+	wait := recordOf(u).Wait
+	return wait != nil && wait.Reason == candorv1alpha1.WaitPace
+}
+
 // exceedsPace reports whether the recent pull requests, and the more urgent ones that wait only for the pace, leave u no room.
 func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
 	host := findPacedHost(settings)
@@ -100,7 +112,7 @@ func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, settings *image
 		}
 
 		record := recordOf(other.update)
-		isNext := record.Wait != nil && record.Wait.Reason == candorv1alpha1.WaitPace && q.isWaiting(other.update)
+		isNext := awaitsPace(other.update) && q.isWaiting(other.update)
 		if isNext && !isSame(other.update, u) && !places.Has(record.PlaceHash) && sharesPace(other.settings(), host) {
 			places.Insert(record.PlaceHash)
 			room--

@@ -34,6 +34,8 @@ type position struct {
 	// isCounted is true if the limits already count the ImageUpdate, so it can have room where others have none.
 	isCounted bool
 	isExempt  bool
+	// release is the result of releaseOf. It is empty if the namespace has an attempt for it, because the cluster's limit counts the next.
+	release string
 }
 
 // Sort prepares q for the checks of many proposals.
@@ -64,11 +66,21 @@ func (q Queue) sortPositions() []position {
 				settings:  sync.OnceValue(func() *imageupdate.Settings { return q.SettingsFor(u.Namespace) }),
 				isCounted: HoldsPlace(u.Status.PullRequest) || FindReservation(q.Operating, u, q.Now) != nil,
 				isExempt:  isExempt(u, nil),
+				release:   q.findFirstRelease(u),
 			})
 		}
 	}
 	slices.SortFunc(positions, func(a, b position) int { return q.compare(a.claim, b.claim) })
 	return positions
+}
+
+func (q Queue) findFirstRelease(u *candorv1alpha1.ImageUpdate) string {
+	release := releaseOf(u)
+	isEarlier := func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace == u.Namespace && releaseIn(a) == release }
+	if slices.ContainsFunc(q.Operating.Status.PullRequestAttempts, isEarlier) {
+		return ""
+	}
+	return release
 }
 
 // FindHolder returns another ImageUpdate whose open pull request changes a place, or nil.
@@ -86,6 +98,8 @@ func (q *SortedQueue) FindHolder(u *candorv1alpha1.ImageUpdate, placeHash string
 func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) *Wait {
 	room := q.newRoom(u)
 	wait := room.clone().take(q.claimOfProposal(u), settings)
+	isReserved := FindReservation(q.Operating, u, q.Now) != nil
+
 	switch {
 	case wait != nil && wait.Reason == candorv1alpha1.WaitBudget:
 		room.now = wait.ResetTime
@@ -96,7 +110,9 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 		return wait
 	case wait != nil:
 		return wait
-	case FindReservation(q.Operating, u, q.Now) == nil && q.isCrowdedOut(room, u, settings, placeHash):
+	case !isReserved && awaitsPace(u) && q.exceedsPace(u, settings, placeHash): // hundreds wait for hours, and the next case takes long
+		return newPaceWait()
+	case !isReserved && q.isCrowdedOut(room, u, settings, placeHash):
 		return &Wait{
 			Reason:  candorv1alpha1.WaitMoreUrgent,
 			Message: "The remaining pull requests are held for more urgent images. Candor waits up to an hour for their scans.",
@@ -106,11 +122,8 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 			Reason:  candorv1alpha1.WaitScan,
 			Message: "The pull request opens once another scan has confirmed the proposal. The Ready condition has the state of that scan.",
 		}
-	case FindReservation(q.Operating, u, q.Now) == nil && q.exceedsPace(u, settings, placeHash):
-		return &Wait{
-			Reason:  candorv1alpha1.WaitPace,
-			Message: "Many pull requests are due at once, so Candor spreads them to stay within GitHub's rate limits. The most urgent ones open first.",
-		}
+	case !isReserved && q.exceedsPace(u, settings, placeHash):
+		return newPaceWait()
 	default:
 		return nil
 	}
@@ -120,42 +133,6 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 func (q *SortedQueue) listAhead(own claim) []position {
 	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
 	return q.positions()[:end]
-}
-
-// isCrowdedOut reports whether more urgent images leave u nothing of the given room, which it uses up.
-func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
-	own := q.claimOfProposal(u)
-	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
-	fullNamespaces := sets.New[string]()
-	hasDefaultLimit, isOwnExempt := !q.Operating.Spec.PullRequestRateLimit.HasLimit(), isExempt(u, nil)
-
-	for _, other := range q.listAhead(own) {
-		// Only the cluster's limit connects two namespaces, and its default skips an exempt pull request.
-		isEitherExempt := isOwnExempt || other.isExempt
-		if hasDefaultLimit && isEitherExempt && other.update.Namespace != u.Namespace {
-			continue
-		}
-		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {
-			continue
-		}
-		if ahead, isAhead := q.findClaimAhead(other.update, own); !isAhead || ahead != other.claim {
-			continue
-		}
-		place := recordOf(other.update).PlaceHash
-		if place != "" && served.Has(place) {
-			continue
-		}
-		theirs := other.settings()
-		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.claim, theirs) != nil {
-			fullNamespaces.Insert(other.update.Namespace)
-			continue
-		}
-		served.Insert(place)
-		if left.clone().take(own, settings) != nil {
-			return true
-		}
-	}
-	return false
 }
 
 // newRoom counts own instead of its version in the queue, which can be another one.

@@ -51,6 +51,11 @@ func isOwn(workload, environment string) bool {
 	return workload == "" || environment == "" || workload == environment
 }
 
+// MayBeSameTeam reports whether one of two ImageUpdates can be in the other's own staging.
+func MayBeSameTeam(u, other *candorv1alpha1.ImageUpdate) bool {
+	return isOwn(u.Spec.Owner, other.Spec.Owner)
+}
+
 // HashOwner identifies an owner in a pull request, which must not name it. The result is empty if the owner is.
 func HashOwner(owner string) string {
 	if owner == "" {

@@ -34,6 +34,7 @@ import (
 var (
 	monorepoTeams  = flag.Int("teams", 30, "Number of teams in the large monorepo")
 	monorepoImages = flag.Int("own-images", 4, "Number of images that each team in the large monorepo runs besides the sidecar; at least 1")
+	monorepoOwners = flag.Bool("owners", false, "Give the namespaces of each team in a monorepo an owner")
 )
 
 // monorepo has a Kustomize base for each team, and an overlay for its staging and its production. All teams run one sidecar.
@@ -73,6 +74,9 @@ func newMonorepo(ctx context.Context) *monorepo {
 	publishCatalog("CVE-2099-3003")
 	m.applySetup(ctx, m.git, setupFile)
 	mergePatch(ctx, m.policy.DeepCopy(), `{"spec": {"fixes": {"after": {"namespaceSelector": {"matchLabels": {"environment": "staging"}}, "hours": 0}}}}`)
+	if *monorepoOwners {
+		mergePatch(ctx, &candorv1alpha1.OperatingPolicy{Name: candorv1alpha1.OperatingPolicyName}, `{"spec": {"ownerLabel": "team"}}`)
+	}
 	m.sidecar, m.fix = m.releaseWithFix("sidecar", "CVE-2099-9")
 	return m
 }
@@ -111,9 +115,9 @@ func (m *monorepo) addTeam(ctx context.Context, ownImages int) map[string]string
 	staging, production := m.join(ctx), m.join(ctx)
 	m.stagings, m.productions = append(m.stagings, staging), append(m.productions, production)
 	m.namespaces.Insert(staging.name, production.name)
-	mergePatch(ctx, &corev1.Namespace{Name: staging.name}, `{"metadata": {"labels": {"environment": "staging"}}}`)
 
 	for environment, t := range map[string]team{"staging": staging, "production": production} {
+		mergePatch(ctx, &corev1.Namespace{Name: t.name}, fmt.Sprintf(`{"metadata": {"labels": {"environment": %q, "team": "%d"}}}`, environment, n))
 		files[directory+"/"+environment+"/kustomization.yaml"] = "namespace: " + t.name + "\n" + overlay
 		cluster.Create(ctx, gitopscrds.New("Application", t.name, "shop", strings.ReplaceAll(fmt.Sprintf(`{
   spec: {destination: {server: "https://kubernetes.default.svc", namespace: NAMESPACE}, source: {repoURL: "%s/shop/deploy", path: %s/%s}},
@@ -165,7 +169,7 @@ func (m *monorepo) awaitSearches(ctx context.Context, count int) {
 		running.Settle(ctx)
 
 		var updates candorv1alpha1.ImageUpdateList
-		Expect(running.Cache.List(ctx, &updates)).To(Succeed())
+		Expect(running.Cache.List(ctx, &updates, client.UnsafeDisableDeepCopy)).To(Succeed())
 		return len(slices.DeleteFunc(updates.Items, func(u candorv1alpha1.ImageUpdate) bool {
 			return !m.namespaces.Has(u.Namespace) || !meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable)
 		}))

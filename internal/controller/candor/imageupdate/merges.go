@@ -47,5 +47,5 @@ func (r *Reconciler) storeMerges(ctx context.Context, key client.ObjectKey, inde
 	patched := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name, ResourceVersion: f.ResourceVersion}}
 	patch := client.MergeFromWithOptions(patched.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	patched.Status.Merges = merges
-	return r.Client.Status().Patch(ctx, patched, patch)
+	return r.Client.Status().Patch(ctx, patched, patch) //nolint:forbidigo // the imageupdate controller owns this field
 }

@@ -15,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -140,9 +141,10 @@ func (r stagingReader) readFacts(ctx context.Context, p *progress, maxAge time.D
 	}
 
 	facts := staging.Facts{After: after, Now: r.Clock.Now(), Surveys: p.surveys}.NarrowTo(u)
-	facts.Witnesses = slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool {
+	facts.Witnesses = r.listRelated(ctx, u, func(other *candorv1alpha1.ImageUpdate) bool {
 		_, isStaging := p.surveys[other.Namespace]
-		return !isStaging
+		_, hasImage := facts.Surveys[other.Namespace] // another team's witness can know the owner of those Pods
+		return hasImage || (isStaging && staging.MayBeSameTeam(u, other))
 	})
 	return &facts, nil
 }
@@ -187,18 +189,25 @@ func (r stagingReader) listNamespaces(ctx context.Context, namespace string, aft
 	return all, nil
 }
 
-// listRelated returns the ImageUpdates of other namespaces that concern one of u's images, in a fixed order.
-func (r stagingReader) listRelated(ctx context.Context, u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
-	var related []*candorv1alpha1.ImageUpdate
+// listRelated returns the ImageUpdates of other namespaces that match, and concern one of u's images, in a fixed order.
+func (r stagingReader) listRelated(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, matches func(*candorv1alpha1.ImageUpdate) bool,
+) []*candorv1alpha1.ImageUpdate {
+	related := sets.New[*candorv1alpha1.ImageUpdate]()
 	for _, key := range imageKeys(u) {
 		updates, _ := cache.ListByInformerIndex(ctx, r.cached, &candorv1alpha1.ImageUpdate{}, indexImage, key) // reading the cache does not fail
-		related = append(related, updates...)
+		for _, other := range updates {
+			if other.Namespace != u.Namespace && matches(other) && staging.IsRelated(u, other) {
+				related.Insert(other)
+			}
+		}
 	}
+	return slices.SortedFunc(maps.Keys(related), func(a, b *candorv1alpha1.ImageUpdate) int { return cmp.Compare(a.UID, b.UID) })
+}
 
-	slices.SortFunc(related, func(a, b *candorv1alpha1.ImageUpdate) int { return cmp.Compare(a.UID, b.UID) })
-	return slices.DeleteFunc(slices.Compact(related), func(other *candorv1alpha1.ImageUpdate) bool {
-		return other.Namespace == u.Namespace || !staging.IsRelated(u, other)
-	})
+// listOwn omits the ImageUpdates of other teams, which neither wait for u nor decide for it. Hundreds of teams can share a sidecar.
+func (r stagingReader) listOwn(ctx context.Context, u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
+	return r.listRelated(ctx, u, func(other *candorv1alpha1.ImageUpdate) bool { return staging.MayBeSameTeam(u, other) })
 }
 
 // survey reads the Pods of a staging namespace. The reports add the images of workloads that have none now.
@@ -227,7 +236,7 @@ func (r stagingReader) isAwaited(ctx context.Context, p *progress, c *candorv1al
 		return true
 	}
 
-	return slices.ContainsFunc(r.listRelated(ctx, p.u), func(other *candorv1alpha1.ImageUpdate) bool {
+	return slices.ContainsFunc(r.listOwn(ctx, p.u), func(other *candorv1alpha1.ImageUpdate) bool {
 		if !staging.Awaits(other, p.u, c) {
 			return false
 		}
@@ -246,14 +255,14 @@ func (r stagingReader) listFollowers(ctx context.Context, u *candorv1alpha1.Imag
 	if len(u.Status.Rollouts) == 0 {
 		return nil
 	}
-	return slices.DeleteFunc(r.listRelated(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool { return !hasStaging(other) || isBeside(u, other) })
+	return slices.DeleteFunc(r.listOwn(ctx, u), func(other *candorv1alpha1.ImageUpdate) bool { return !hasStaging(other) || isBeside(u, other) })
 }
 
 // listAffected returns the ImageUpdates that can wait for o, or that o can wait for.
 func (r stagingReader) listAffected(ctx context.Context, o client.Object) []reconcile.Request {
 	u := o.(*candorv1alpha1.ImageUpdate)
 	var requests []reconcile.Request
-	for _, other := range r.listRelated(ctx, u) {
+	for _, other := range r.listOwn(ctx, u) {
 		mayNeedCopy := len(u.Status.Rollouts) > 0 && other.Status.Advice != nil
 		isConcerned := hasStaging(u) || hasStaging(other) || isStagingOfOthers(other) || mayNeedCopy
 		if isConcerned && !isBeside(u, other) {
