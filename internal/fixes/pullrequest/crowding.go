@@ -4,6 +4,8 @@
 package pullrequest
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -76,7 +78,7 @@ func (t *turns) postpone(p position) bool {
 // take reports whether a position, or a postponed one of its namespace, has got a pull request.
 func (t *turns) take(last position) (hasTaken bool) {
 	namespace := last.update.Namespace
-	positions := append(t.postponed[namespace], last)
+	positions := slices.Concat(t.postponed[namespace], []position{last})
 	delete(t.postponed, namespace)
 
 	for _, p := range positions {

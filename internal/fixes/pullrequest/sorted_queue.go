@@ -76,7 +76,9 @@ func (q Queue) sortPositions() []position {
 
 func (q Queue) findFirstRelease(u *candorv1alpha1.ImageUpdate) string {
 	release := releaseOf(u)
-	isEarlier := func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace == u.Namespace && releaseIn(a) == release }
+	isEarlier := func(a candorv1alpha1.PullRequestAttempt) bool {
+		return a.Namespace == u.Namespace && releaseIn(a) == release
+	}
 	if slices.ContainsFunc(q.Operating.Status.PullRequestAttempts, isEarlier) {
 		return ""
 	}

@@ -150,13 +150,22 @@ func (m *monorepo) awaitOpen(ctx context.Context, count int) {
 	countOpen := func() int {
 		return len(slices.DeleteFunc(m.git.PullRequests(), func(p gitserver.PullRequest) bool { return p.State != "open" }))
 	}
+
+	lastOpening := clock.Now()
 	for end := clock.Now().Add(12 * time.Hour); countOpen() < count || m.isScanning(ctx); {
-		Expect(clock.Now()).To(BeTemporally("<", end), "%d of %d pull requests are open", countOpen(), count)
-		step := time.Minute
-		if m.isScanning(ctx) {
+		open, step := countOpen(), time.Minute
+		Expect(clock.Now()).To(BeTemporally("<", end), "%d of %d pull requests are open", open, count)
+		switch {
+		case m.isScanning(ctx):
 			step = maxScanStep
+		case open >= 60 && clock.Since(lastOpening) > time.Minute: // the pace allows no more in this hour
+			step = 15 * time.Minute
 		}
+
 		m.pass(ctx, step, step)
+		if countOpen() > open {
+			lastOpening = clock.Now()
+		}
 	}
 	Expect(countOpen()).To(Equal(count))
 }
