@@ -77,7 +77,8 @@ func (s *Session) newQuery() manifest.Query {
 // ReadRelease returns a query with the Source and the commit that define the ImageUpdate's workloads. The result is nil if no root yields
 // the workloads. beforeRender is as in chartupdate.Query.
 func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Context) error) (*chartupdate.Query, error) {
-	q, tree := s.newQuery(), s.Tree()
+	q := s.newQuery()
+	tree := s.Tree()
 	if len(q.Sources) == 0 && s.Target.Repo.YAMLPath == "" {
 		found, err := s.findRoots(ctx, tree, q, beforeRender)
 		if err != nil {

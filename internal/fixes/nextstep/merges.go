@@ -76,7 +76,8 @@ type MergesByFinding map[types.NamespacedName][]candorv1alpha1.DeployedMerge
 
 // IndexMerges returns the merges that the ImageUpdates of one cluster record.
 func IndexMerges(updates []candorv1alpha1.ImageUpdate) MergesByFinding {
-	index, automatic := MergesByFinding{}, ListMergedURLs(updates)
+	automatic := ListMergedURLs(updates)
+	index := MergesByFinding{}
 	for i := range updates {
 		u := &updates[i]
 		for _, e := range u.Status.PullRequestHistory {

@@ -16,7 +16,8 @@ import (
 
 // isCrowdedOut reports whether more urgent images leave u nothing of the given room, which it uses up.
 func (q *SortedQueue) isCrowdedOut(left *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
-	own, isOwnExempt := q.claimOfProposal(u), isExempt(u, nil)
+	own := q.claimOfProposal(u)
+	isOwnExempt := isExempt(u, nil)
 	ahead := q.listAhead(own)
 	played := newTurns(left, placeHash)
 

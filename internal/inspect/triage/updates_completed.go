@@ -48,7 +48,8 @@ func ListCompletedUpdates(updates []candorv1alpha1.ImageUpdate, selected []*cand
 	}
 	byImage := map[string]*CompletedUpdate{}
 	ids := map[string]sets.Set[string]{}
-	failing, merges := FindFailedRollouts(updates), nextstep.IndexMerges(updates)
+	failing := FindFailedRollouts(updates)
+	merges := nextstep.IndexMerges(updates)
 
 	for _, f := range selected {
 		if failing.Has(f) {

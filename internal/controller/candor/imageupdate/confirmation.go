@@ -100,7 +100,9 @@ func (s revertSearch) checkUser(ctx context.Context, user staging.User) (bool, e
 	s.checked.Insert(user)
 
 	u := &candorv1alpha1.ImageUpdate{Namespace: user.Namespace}
-	u.Spec.Image, u.Spec.Containers = user.Image, []candorv1alpha1.AffectedContainer{user.Container}
+	u.Spec.Image = user.Image
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{user.Container}
+
 	git, err := s.openGit(ctx, gitaccess.Request{Update: u, Settings: settings, MayShare: true, SharedAfter: s.start})
 	if err != nil {
 		return false, omitMissingSetup(git, err)
