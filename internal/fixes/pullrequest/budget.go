@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
@@ -27,7 +25,8 @@ const (
 	// maxAttempts is the number of attempts that an OperatingPolicy can store.
 	maxAttempts          = 1000
 	maxNamespaceAttempts = maxAttempts / 2
-	// maxExemptAttempts is the number of pull requests for one release and namespace that the default limits skip.
+	// maxExemptAttempts is the number of pull requests for one release and namespace that the default limits skip, so a pull request that
+	// keeps being replaced loses its exemption.
 	maxExemptAttempts = 3
 )
 
@@ -76,59 +75,30 @@ func newNamespaceBudget(configured *candorv1alpha1.PullRequestBudget, priority i
 	return b
 }
 
-// listCharged returns the attempts that stand between the budget and the next one.
-func (b budget) listCharged(next candorv1alpha1.PullRequestAttempt, attempts []candorv1alpha1.PullRequestAttempt) []candorv1alpha1.PullRequestAttempt {
-	if !b.isDefault {
-		return attempts
-	}
-	return slices.DeleteFunc(slices.Clone(attempts), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Exempt || next.Exempt })
-}
+// counts reports whether the budget applies to an attempt.
+func (b budget) counts(a candorv1alpha1.PullRequestAttempt) bool { return !b.isDefault || !a.Exempt }
 
-// isExempt reports whether u's offer is no routine work for a person. earlier has the attempts of u's namespace. A pull request that
-// keeps being replaced loses the exemption.
-func isExempt(u *candorv1alpha1.ImageUpdate, earlier []candorv1alpha1.PullRequestAttempt) bool {
-	if !recordOf(u).MergePlan.IsByCandor() && imageupdate.StagingStateOf(u.Status.Offer()) != candorv1alpha1.StagingProven {
-		return false
-	}
-	if len(earlier) < maxExemptAttempts { // the queue asks for each of its claims, and a hash takes time
-		return true
-	}
-
-	release := releaseOf(u)
-	repeats := slices.DeleteFunc(slices.Clone(earlier), func(a candorv1alpha1.PullRequestAttempt) bool { return releaseIn(a) != release })
-	return len(repeats) < maxExemptAttempts
-}
-
-// resetTime returns the time when the budget has room again. The attempts must be sorted by time.
-func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Time {
-	if len(attempts) < b.limit {
+// resetTime returns the time when the budget has room for the next attempt. The earlier ones must be sorted by time.
+func (b budget) resetTime(next candorv1alpha1.PullRequestAttempt, earlier []candorv1alpha1.PullRequestAttempt) time.Time {
+	if !b.counts(next) || len(earlier) < b.limit {
 		return time.Time{}
 	}
-	return attempts[len(attempts)-b.limit].Time.Add(b.window)
-}
 
-// resetTimeFor is like resetTime, but the namespaces that take the same release share its attempts. A second attempt of one namespace
-// counts again, so a pull request that keeps being replaced still exhausts the budget.
-func (b budget) resetTimeFor(next candorv1alpha1.PullRequestAttempt, attempts []candorv1alpha1.PullRequestAttempt) time.Time {
-	counts, most := map[[2]string]int{}, map[string]int{}
-	isCharged := func(a candorv1alpha1.PullRequestAttempt) bool {
-		key := [2]string{releaseIn(a), a.Namespace}
-		counts[key]++
-		isFirst := counts[key] > most[releaseIn(a)]
-		most[releaseIn(a)] = max(most[releaseIn(a)], counts[key])
-		return isFirst || releaseIn(a) == ""
-	}
-
-	var charged []candorv1alpha1.PullRequestAttempt
-	for _, a := range attempts {
-		if next.Time.Sub(a.Time.Time) < b.window && isCharged(a) {
-			charged = append(charged, a)
+	room := b.limit
+	for _, a := range slices.Backward(earlier) {
+		if b.counts(a) {
+			room--
+		}
+		if room == 0 {
+			return a.Time.Add(b.window)
 		}
 	}
-	if !isCharged(next) {
-		return time.Time{}
-	}
-	return b.resetTime(charged)
+	return time.Time{}
+}
+
+// isExempt reports whether u's offer is no routine work for a person.
+func isExempt(u *candorv1alpha1.ImageUpdate) bool {
+	return recordOf(u).MergePlan.IsByCandor() || imageupdate.StagingStateOf(u.Status.Offer()) == candorv1alpha1.StagingProven
 }
 
 // releaseOf is the same for the offers of all namespaces that set one version with the same images. It is empty without an offer.
@@ -162,73 +132,15 @@ func releaseIn(a candorv1alpha1.PullRequestAttempt) string {
 func Reserve(
 	operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, u *candorv1alpha1.ImageUpdate, id string, priority imageupdate.Priority, now time.Time,
 ) *Wait {
-	attempt := candorv1alpha1.PullRequestAttempt{Namespace: u.Namespace, ID: joinID(id, releaseOf(u)), Time: metav1.NewTime(now)}
-	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*candorv1alpha1.DefaultClusterPullRequests)
-	share := budget{(cluster.limit + 1) / 2, cluster.window, cluster.isDefault}
-	namespace := newNamespaceBudget(settings.PullRequestBudget, priority)
+	current := newLedger(operating, now)
+	operating.Status.PullRequestAttempts = current.all
 
-	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
-	all := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool { return idOf(a) == id })
-	own := slices.DeleteFunc(slices.Clone(all), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace != u.Namespace })
-	attempt.Exempt = isExempt(u, own)
-
-	field := "The SignalPolicy's pullRequestBudget"
-	if settings.IsCluster() {
-		field = "The ClusterSignalPolicy's fixes.pullRequestBudget"
+	others := current.without(id)
+	attempt, wait := others.check(newRequest(u, id, priority), settings)
+	if wait == nil {
+		operating.Status.PullRequestAttempts = append(others.all, attempt)
 	}
-	type limit struct {
-		field     string
-		resetTime time.Time
-		warning   string
-	}
-	var namespaceWarning string
-	if !settings.PullRequestBudget.HasLimit() {
-		namespaceWarning = " Unlike the default, a limit that you set also applies to new exploits."
-	}
-	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit.HasLimit(), candorv1alpha1.DefaultClusterPullRequests)
-	last := slices.MaxFunc([]limit{
-		{field, namespace.resetTime(namespace.listCharged(attempt, own)), namespaceWarning},
-		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTimeFor(attempt, cluster.listCharged(attempt, all)), clusterWarning},
-		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(share.listCharged(attempt, own)), clusterWarning},
-		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts), ""},
-		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts), ""},
-	}, func(a, b limit) int { return a.resetTime.Compare(b.resetTime) })
-	if now.Before(last.resetTime) {
-		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, limit: last.field, warning: last.warning, Message: fmt.Sprintf(
-			"%s allows no pull request until %s. Wait, or raise maxPullRequests.%s", last.field, last.resetTime.UTC().Format(time.RFC3339), last.warning)}
-	}
-	attempt.ExpiryTime = metav1.NewTime(now.Add(max(cluster.window, namespace.window, time.Hour))) // the pace counts an hour
-	all = append(all, attempt)
-	operating.Status.PullRequestAttempts = all
-	return nil
-}
-
-// currentAttempts returns the stored attempts that still count, sorted by time. It limits the attempts of each namespace, and corrects
-// the times that a fast clock has put into the future.
-func currentAttempts(stored []candorv1alpha1.PullRequestAttempt, maxAge time.Duration, now time.Time) []candorv1alpha1.PullRequestAttempt {
-	var current []candorv1alpha1.PullRequestAttempt
-	counts := map[string]int{}
-	for _, a := range slices.Backward(stored) {
-		age := min(a.ExpiryTime.Sub(a.Time.Time), maxAge)
-		if a.Time.After(now) {
-			a.Time = metav1.NewTime(now)
-		}
-		a.ExpiryTime = metav1.NewTime(a.Time.Add(age))
-		if now.Before(a.ExpiryTime.Time) && counts[a.Namespace] < maxNamespaceAttempts {
-			counts[a.Namespace]++
-			current = append(current, a)
-		}
-	}
-	slices.Reverse(current)
-	slices.SortStableFunc(current, func(a, b candorv1alpha1.PullRequestAttempt) int { return a.Time.Compare(b.Time.Time) })
-	return current
-}
-
-func firstExpiryIfFull(attempts []candorv1alpha1.PullRequestAttempt, limit int) time.Time {
-	if len(attempts) < limit {
-		return time.Time{}
-	}
-	return slices.MinFunc(attempts, func(a, b candorv1alpha1.PullRequestAttempt) int { return a.ExpiryTime.Compare(b.ExpiryTime.Time) }).ExpiryTime.Time
+	return wait
 }
 
 // NeedsReserve reports whether only Reserve can decide about an attempt, because the budgets already count it, or need a correction.

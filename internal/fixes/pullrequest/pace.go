@@ -39,11 +39,22 @@ func findPacedHost(settings *imageupdate.Settings) string {
 	return strings.TrimPrefix(strings.ToLower(address.Host), "api.")
 }
 
-// sharesPace reports whether the pull requests of a namespace count against the pace of a host. GitHub's limits are for an account, and
-// different Secrets can belong to one, so credentials do not matter. A namespace without settings may have used the host.
-func sharesPace(settings *imageupdate.Settings, host string) bool {
-	return settings == nil || GitServer(settings) == nil || findPacedHost(settings) == host
+// pace identifies the limits that the pull requests of a namespace count against. GitHub's limits are for an account, and different
+// Secrets can belong to one, so credentials do not matter.
+type pace struct {
+	host string
+	// isUnknown is true for a namespace without settings, which may have used any host.
+	isUnknown bool
 }
+
+func paceOf(settings *imageupdate.Settings) pace {
+	if settings == nil || GitServer(settings) == nil {
+		return pace{isUnknown: true}
+	}
+	return pace{host: findPacedHost(settings)}
+}
+
+func (p pace) includes(host string) bool { return p.isUnknown || p.host == host }
 
 // paceRoom returns how many pull requests of a priority can open now. It is not positive if none can.
 func paceRoom(attempts []candorv1alpha1.PullRequestAttempt, priority imageupdate.Priority, now time.Time) int {
@@ -61,17 +72,17 @@ func paceRoom(attempts []candorv1alpha1.PullRequestAttempt, priority imageupdate
 	return min(inMinute, inHour)
 }
 
-// recentAttempt is an attempt of the last hour, with the settings of its namespace.
+// recentAttempt is an attempt of the last hour, with the pace of its namespace.
 type recentAttempt struct {
 	candorv1alpha1.PullRequestAttempt
-	settings *imageupdate.Settings
+	pace pace
 }
 
 func (q Queue) listRecentAttempts() []recentAttempt {
 	var recent []recentAttempt
 	for _, a := range q.Operating.Status.PullRequestAttempts {
 		if q.Now.Sub(a.Time.Time) < time.Hour {
-			recent = append(recent, recentAttempt{a, q.SettingsFor(a.Namespace)})
+			recent = append(recent, recentAttempt{a, paceOf(q.SettingsFor(a.Namespace))})
 		}
 	}
 	return recent
@@ -89,8 +100,8 @@ func awaitsPace(u *candorv1alpha1.ImageUpdate) bool {
 	return wait != nil && wait.Reason == candorv1alpha1.WaitPace
 }
 
-// exceedsPace reports whether the recent pull requests, and the more urgent ones that wait only for the pace, leave u no room.
-func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
+// exceedsPace reports whether the recent pull requests, and the more urgent ones that wait only for the pace, leave own no room.
+func (q *SortedQueue) exceedsPace(own claim, settings *imageupdate.Settings, placeHash string) bool {
 	host := findPacedHost(settings)
 	if host == "" {
 		return false
@@ -98,25 +109,26 @@ func (q *SortedQueue) exceedsPace(u *candorv1alpha1.ImageUpdate, settings *image
 
 	var attempts []candorv1alpha1.PullRequestAttempt
 	for _, a := range q.recentAttempts() {
-		if sharesPace(a.settings, host) {
+		if a.pace.includes(host) {
 			attempts = append(attempts, a.PullRequestAttempt)
 		}
 	}
-	own := q.claimOfProposal(u)
 	room := paceRoom(attempts, own.priority, q.Now)
+	if room <= 0 { // sorting the queue takes long
+		return true
+	}
 
 	places := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	for _, other := range q.listAhead(own) {
-		if room <= 0 {
-			break
-		}
-
 		record := recordOf(other.update)
 		isNext := awaitsPace(other.update) && q.isWaiting(other.update)
-		if isNext && !isSame(other.update, u) && !places.Has(record.PlaceHash) && sharesPace(other.settings(), host) {
+		if isNext && !isSame(other.update, own.update) && !places.Has(record.PlaceHash) && paceOf(other.settings()).includes(host) {
 			places.Insert(record.PlaceHash)
 			room--
 		}
+		if room == 0 {
+			return true
+		}
 	}
-	return room <= 0
+	return false
 }

@@ -109,7 +109,7 @@ func TestOnlyThePullRequestsOnTheSameServerCountAgainstThePace(t *testing.T) {
 		b.SettingsFor = func(string) *imageupdate.Settings {
 			return &imageupdate.Settings{Mode: candorv1alpha1.FixModePullRequest, GitOpsRepo: c.server}
 		}
-		g.Expect(b.Sort().exceedsPace(last, b.settings, last.Namespace)).To(Equal(c.counts), name)
+		g.Expect(b.Sort().exceedsPace(b.claimOfProposal(last), b.settings, last.Namespace)).To(Equal(c.counts), name)
 	}
 }
 

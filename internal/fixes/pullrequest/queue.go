@@ -94,36 +94,43 @@ func (q Queue) claimOfScan(u *candorv1alpha1.ImageUpdate) claim {
 	return claim{u, imageupdate.ScanPriority(u, q.Now), imageupdate.ScanUrgency(u)}
 }
 
-// findClaimAhead returns the claim with which other comes before own, if there is one.
-func (q Queue) findClaimAhead(other *candorv1alpha1.ImageUpdate, own claim) (claim, bool) {
-	proposed := q.claimOfProposal(other)
-	scanned := q.claimOfScan(other)
+// claims has an ImageUpdate's claims for its proposal, and for what a scan may propose.
+type claims struct{ proposed, scanned claim }
+
+func (q Queue) claimsOf(u *candorv1alpha1.ImageUpdate) claims {
+	return claims{q.claimOfProposal(u), q.claimOfScan(u)}
+}
+
+// findClaimAhead returns the one of another ImageUpdate's claims with which it comes before own, if there is one.
+func (q Queue) findClaimAhead(theirs claims, own claim) (claim, bool) {
+	other := theirs.proposed.update
 
 	switch canHold := q.canHold(own.update); {
 	case isSame(other, own.update):
 	case !canHold && isOverdue(recordOf(other), q.Now):
-	case q.isWaiting(other) && q.compare(proposed, own) < 0:
-		return proposed, true
+	case q.isWaiting(other) && q.compare(theirs.proposed, own) < 0:
+		return theirs.proposed, true
 	case !canHold || !mayNeedBudget(other):
-	case imageupdate.IsBeingScanned(other) && q.isWorthHolding(scanned, own):
-		return scanned, true
-	case awaitsEdit(other) && q.isWorthHolding(proposed, own):
-		return proposed, true
+	case imageupdate.IsBeingScanned(other) && q.isWorthHolding(theirs.scanned, own):
+		return theirs.scanned, true
+	case awaitsEdit(other) && q.isWorthHolding(theirs.proposed, own):
+		return theirs.proposed, true
 	}
 	return claim{}, false
 }
 
-// listClaims returns all claims that findClaimAhead can return for u.
-func (q Queue) listClaims(u *candorv1alpha1.ImageUpdate) []claim {
-	var claims []claim
+// listClaims returns those that findClaimAhead can return.
+func (q Queue) listClaims(both claims) []claim {
+	var listed []claim
+	u := both.proposed.update
 	expectsEdit := mayNeedBudget(u) && awaitsEdit(u)
 	if q.isWaiting(u) || expectsEdit {
-		claims = append(claims, q.claimOfProposal(u))
+		listed = append(listed, both.proposed)
 	}
 	if mayNeedBudget(u) && imageupdate.IsBeingScanned(u) {
-		claims = append(claims, q.claimOfScan(u))
+		listed = append(listed, both.scanned)
 	}
-	return slices.Compact(claims)
+	return slices.Compact(listed)
 }
 
 func (q Queue) compare(a, b claim) int {

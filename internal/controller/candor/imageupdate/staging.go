@@ -244,9 +244,9 @@ func (r stagingReader) isAwaited(ctx context.Context, p *progress, c *candorv1al
 		if theirs == nil || theirs.After == nil {
 			return false
 		}
-		namespaces, _ := r.listNamespaces(ctx, other.Namespace, theirs.After)
-		_, isStaging := namespaces[p.u.Namespace]
-		return isStaging
+		ownLabels, err := cache.GetNamespaceLabels(ctx, r.Client, p.u.Namespace)
+		isStaging := err == nil && staging.Includes(theirs.After, "", ownLabels)
+		return isStaging && witnesses{r.cached}.joinedTo(ctx, other.Namespace)(p.u.Namespace)
 	})
 }
 
