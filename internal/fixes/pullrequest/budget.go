@@ -138,7 +138,8 @@ func Reserve(
 	others := current.without(id)
 	attempt, wait := others.check(newRequest(u, id, priority), settings)
 	if wait == nil {
-		operating.Status.PullRequestAttempts = append(others.all, attempt)
+		others.add(attempt)
+		operating.Status.PullRequestAttempts = others.all
 	}
 	return wait
 }
