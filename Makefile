@@ -55,7 +55,7 @@ PKG ?=
 export FOCUS ?=
 # If true, "make test" also runs the scenarios and the tests of the development tools.
 ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
-# Tests skip "go vet" because "make vet" runs it.
+# Tests skip "go vet" because "make lint" runs it.
 TESTFLAGS ?= -timeout 1h -vet=off
 SPECS := '^TestSpecs$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
@@ -77,7 +77,7 @@ release olm-images kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
 bench bench-ui: export GOFLAGS = $(OPTIMIZED)
 bench: CONTROL_PLANE_FLAGS = -streaming-lists
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
-test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
+test test-% demo controlplane recording screenshot: export GOGC ?= 400
 
 APP := github.com/candor-dev/candor/internal/app
 GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
@@ -186,17 +186,12 @@ site-serve: $(SITE)/bin/mkdocs ## Serve a live preview of the documentation site
 fmt: $(GOLANGCI_LINT) ## Format the code
 	$(GOLANGCI_LINT) fmt
 
-.PHONY: vet
-vet: ## Run go vet on all code, including the end-to-end tests
-	for module in $(MODULES); do go vet -C $$module -tags e2e ./...; done
-
 .PHONY: lint
-lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Check the code, the GitHub workflows and the wording of the documentation
+lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Type-check, vet and lint all code, and check the GitHub workflows and the wording of the documentation
 	hack/file-length.sh
 	$(ACTIONLINT)
 	@! grep 'run:' .github/workflows/*.yml | grep -v 'run: make ' || { echo 'workflows must only run make targets, so that developers can run the same commands'; exit 1; }
-	$(GOLANGCI_LINT) run ./...
-	cd test/checks && $(GOLANGCI_LINT) run ./...
+	for module in $(MODULES); do (cd $$module && $(GOLANGCI_LINT) run ./...); done
 	$(GOLANGCI_LINT) run --config .golangci-api.yml ./api/...
 	go run ./hack/docgen -messages dist/messages.md
 	$(VALE) $(wildcard *.md) hack/README.md test/README.md docs charts dist/messages.md
@@ -213,7 +208,7 @@ verify: ## Fail if OLM v1 would refuse the CRDs, a generated file or a go.mod is
 # One target runs at a time, even with -j, because verify rewrites the files that the others read.
 .PHONY: presubmit
 presubmit: ## Run the checks to pass before you open a pull request; they need no cluster
-	@for target in vet lint site verify test test-checks; do $(MAKE) --no-print-directory $$target ALL=true || exit; done
+	@for target in lint site verify test test-checks; do $(MAKE) --no-print-directory $$target ALL=true || exit; done
 
 .PHONY: tidy
 tidy:

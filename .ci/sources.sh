@@ -36,7 +36,7 @@ list_named_pages() {
 # list_sources STAGE
 list_sources() {
   case $1 in
-  vet | test-openapi) list_files_except "${documentation[@]}" ;;
+  test-openapi) list_files_except "${documentation[@]}" ;;
   verify-tools) list_files .ci Makefile hack/tools ;;
   # Pages link to other files, whose content does not matter.
   site) list_files .ci Makefile hack/site hack/relocate.sh "${documentation[@]}" && list_files . | cut -f 2 ;;

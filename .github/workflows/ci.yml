@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, vet, vulncheck, site, verify, verify-tools, bundle-validate, test, test-checks, test-race, test-long, test-release, test-openapi, e2e-kind, e2e-kind-trivy, e2e-kind-guide]
+        target: [lint, vulncheck, site, verify, verify-tools, bundle-validate, test, test-checks, test-race, test-long, test-release, test-openapi, e2e-kind, e2e-kind-trivy, e2e-kind-guide]
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:

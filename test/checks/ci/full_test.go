@@ -29,7 +29,7 @@ run-%:
 	@[ ! -e ../hooks/$* ] || sh ../hooks/$*
 `
 
-const allStages = "vet lint site verify verify-tools bundle-validate test test-checks test-long test-release test-openapi test-race " +
+const allStages = "lint site verify verify-tools bundle-validate test test-checks test-long test-release test-openapi test-race " +
 	"e2e trivy guide argocd"
 
 type checkout struct {
@@ -92,13 +92,13 @@ func TestAChangeRepeatsTheStagesThatCanReadIt(t *testing.T) {
 	c := newCheckout(t)
 	c.Expect(c.stagesOf(".ci/full")).To(Equal(allStages))
 
-	const code = "vet lint verify bundle-validate test test-checks test-long test-release test-openapi test-race e2e trivy guide argocd"
+	const code = "lint verify bundle-validate test test-checks test-long test-release test-openapi test-race e2e trivy guide argocd"
 	for _, step := range []struct{ change, stages string }{
 		{"git -c user.name=a -c user.email=a@example.com commit --quiet --message=first", ""},
 		{"touch internal/app/app.go && mkdir bin && touch bin/manager", ""},
 		{"echo >>internal/app/app.go", code},
 		{"git checkout --quiet internal", ""},
-		{"echo >>internal/app/app_test.go", "vet lint verify test test-checks test-long test-openapi test-race"},
+		{"echo >>internal/app/app_test.go", "lint verify test test-checks test-long test-openapi test-race"},
 		{"echo >>docs/install.md", "lint site verify bundle-validate test test-checks test-release e2e trivy guide"},
 		{"mkdir docs/reference && touch docs/reference/figures.md", "lint site verify bundle-validate test test-checks test-release"},
 		{"echo >>docs/backup.md", "lint site verify bundle-validate test test-checks test-long test-release test-race e2e trivy guide"},
@@ -109,17 +109,17 @@ func TestAChangeRepeatsTheStagesThatCanReadIt(t *testing.T) {
 
 func TestEachKindOfChangeCounts(t *testing.T) {
 	c := newCheckout(t)
-	const stages = "vet site verify-tools"
+	const stages = "test-openapi site verify-tools"
 	c.Expect(c.stagesOf(".ci/full " + stages)).To(Equal(stages))
 
 	for _, step := range []struct{ change, stages string }{
-		{"touch internal/untracked.go", "vet site"},
-		{"echo >>internal/untracked.go", "vet"},
-		{"mv internal/untracked.go internal/renamed.go", "vet site"},
-		{"rm internal/app/app.go", "vet site"},
-		{"chmod -x internal/app/app_test.go", "vet"},
+		{"touch internal/untracked.go", "test-openapi site"},
+		{"echo >>internal/untracked.go", "test-openapi"},
+		{"mv internal/untracked.go internal/renamed.go", "test-openapi site"},
+		{"rm internal/app/app.go", "test-openapi site"},
+		{"chmod -x internal/app/app_test.go", "test-openapi"},
 		{"echo >>README.md", "site"},
-		{"echo >>hack/tools/helm/go.mod", "vet verify-tools"},
+		{"echo >>hack/tools/helm/go.mod", "test-openapi verify-tools"},
 		{"echo >>Makefile", stages},
 		{"export CI=true", stages},
 		{"export FOCUS=rhacs", stages},
@@ -131,24 +131,24 @@ func TestEachKindOfChangeCounts(t *testing.T) {
 
 func TestTheGateRemembersNothing(t *testing.T) {
 	c := newCheckout(t)
-	c.Expect(c.stagesOf(".ci/full vet && .ci/run vet && .ci/run vet")).To(Equal("vet vet vet"))
+	c.Expect(c.stagesOf(".ci/full test-openapi && .ci/run test-openapi && .ci/run test-openapi")).To(Equal("test-openapi test-openapi test-openapi"))
 }
 
 func TestAFailedStageRunsAgain(t *testing.T) {
 	c := newCheckout(t)
 	c.write("../hooks/lint", "exit 1")
-	c.Expect(c.shell("! .ci/full vet lint site")).To(MatchRegexp(`vet +ran: passed\n.*lint +ran: FAILED\n.*site +not run\n`))
-	c.Expect(c.takeStages()).To(Equal("vet lint"))
+	c.Expect(c.shell("! .ci/full test-openapi lint site")).To(MatchRegexp(`test-openapi +ran: passed\n.*lint +ran: FAILED\n.*site +not run\n`))
+	c.Expect(c.takeStages()).To(Equal("test-openapi lint"))
 
 	c.write("../hooks/lint", "")
-	c.Expect(c.shell(".ci/full vet lint site")).To(MatchRegexp(`\d s +vet +remembered.*\n.*lint +ran: passed\n.*site +ran: passed\n`))
+	c.Expect(c.shell(".ci/full test-openapi lint site")).To(MatchRegexp(`\d s +test-openapi +remembered.*\n.*lint +ran: passed\n.*site +ran: passed\n`))
 	c.Expect(c.takeStages()).To(Equal("lint site"))
 }
 
 func TestAnInterruptedRunContinuesWithItsStage(t *testing.T) {
 	c := newCheckout(t)
 	c.write("../hooks/lint", "echo waiting; exec sleep 600")
-	command := c.command("exec .ci/full vet lint site")
+	command := c.command("exec .ci/full test-openapi lint site")
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	pipe, err := command.StdoutPipe()
 	c.Expect(err).NotTo(HaveOccurred())
@@ -162,21 +162,21 @@ func TestAnInterruptedRunContinuesWithItsStage(t *testing.T) {
 	c.Expect(syscall.Kill(-command.Process.Pid, syscall.SIGTERM)).To(Succeed())
 	c.Expect(io.ReadAll(output)).To(MatchRegexp(`lint +ran: interrupted\n.*site +not run\n`))
 	c.Expect(command.Wait()).NotTo(Succeed())
-	c.Expect(c.takeStages()).To(Equal("vet lint"))
+	c.Expect(c.takeStages()).To(Equal("test-openapi lint"))
 
 	c.write("../hooks/lint", "")
-	c.Expect(c.stagesOf(".ci/full vet lint site")).To(Equal("lint site"))
+	c.Expect(c.stagesOf(".ci/full test-openapi lint site")).To(Equal("lint site"))
 }
 
 func TestAnEditDuringTheRunFailsIt(t *testing.T) {
 	c := newCheckout(t)
 	c.write("../hooks/lint", "echo edit >internal/app/app.go")
-	c.Expect(c.shell("! .ci/full vet lint")).To(ContainSubstring("The sources of vet changed"))
-	c.Expect(c.takeStages()).To(Equal("vet lint"))
+	c.Expect(c.shell("! .ci/full test-openapi lint")).To(ContainSubstring("The sources of test-openapi changed"))
+	c.Expect(c.takeStages()).To(Equal("test-openapi lint"))
 
 	c.write("../hooks/lint", "")
-	c.Expect(c.stagesOf(".ci/full vet lint")).To(Equal("vet lint"))
-	c.Expect(c.stagesOf("git checkout --quiet internal && .ci/full vet lint")).To(Equal("lint"))
+	c.Expect(c.stagesOf(".ci/full test-openapi lint")).To(Equal("test-openapi lint"))
+	c.Expect(c.stagesOf("git checkout --quiet internal && .ci/full test-openapi lint")).To(Equal("lint"))
 }
 
 func TestAStageWithoutAClusterHasNotPassed(t *testing.T) {
