@@ -13,8 +13,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 olm=v0.46.0
-trivy_operator=v0.32.0 # the version in the chart that config/trivy-operator/values.yaml names
-argocd=v3.1.9
+trivy_operator=v0.34.0 # the version in the chart that config/trivy-operator/values.yaml names
+argocd=v3.6.7
 flux=v2.9.6
 flux_sha256=9c1fda7e401429531ed1478f67ba06b3edff6513b75da7ee47bde9f1c4d4251c
 cluster=candor-e2e

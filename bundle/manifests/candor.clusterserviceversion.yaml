@@ -2473,7 +2473,7 @@ spec:
     Otherwise, install [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with Candor's values:
 
     ```
-    helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.34.0 \
+    helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.36.0 \
       --namespace trivy-system --create-namespace \
       --values https://github.com/candor-dev/candor/releases/download/v0.16.0/trivy-operator-values.yaml
     ```

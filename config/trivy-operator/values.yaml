@@ -1,4 +1,4 @@
-# Values for version 0.34.0 of Trivy Operator's Helm chart, on Kubernetes or OpenShift. Edit them if you have a proxy or your own CA.
+# Values for version 0.36.0 of Trivy Operator's Helm chart, on Kubernetes or OpenShift. Edit them if you have a proxy or your own CA.
 
 # The components of OpenShift itself, which only a cluster upgrade can fix. A plain openshift-* would also exclude the operators that you
 # install, such as those in openshift-operators and openshift-gitops. To scan a namespace, remove its pattern.

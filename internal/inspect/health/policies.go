@@ -23,7 +23,7 @@ import (
 
 // installTrivy is run in a clone.
 const installTrivy = "helm upgrade --install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts " +
-	"--version 0.34.0 --namespace trivy-system --create-namespace --values config/trivy-operator/values.yaml"
+	"--version 0.36.0 --namespace trivy-system --create-namespace --values config/trivy-operator/values.yaml"
 
 // firstScanTime is how long a new policy may have no scanned container. A new scanner downloads its database first.
 const firstScanTime = 15 * time.Minute
