@@ -191,7 +191,7 @@ lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Type-check, vet and lint all cod
 	hack/file-length.sh
 	$(ACTIONLINT)
 	@! grep 'run:' .github/workflows/*.yml | grep -v 'run: make ' || { echo 'workflows must only run make targets, so that developers can run the same commands'; exit 1; }
-	for module in $(MODULES); do (cd $$module && $(GOLANGCI_LINT) run ./...); done
+	for module in $(MODULES); do (cd $$module && $(GOLANGCI_LINT) run ./...) || exit; done
 	$(GOLANGCI_LINT) run --config .golangci-api.yml ./api/...
 	go run ./hack/docgen -messages dist/messages.md
 	$(VALE) $(wildcard *.md) hack/README.md test/README.md docs charts dist/messages.md

@@ -27,8 +27,8 @@ func newRequest(u *candorv1alpha1.ImageUpdate, id string, priority imageupdate.P
 	return request{namespace: u.Namespace, id: id, release: releaseOf(u), priority: priority, isExempt: isExempt(u)}
 }
 
-// ledger has the attempts that count at one time. The queue asks it for hundreds of proposals, so a check reads only the attempts of one
-// namespace. All lists are sorted by time.
+// ledger has the attempts that count at one time. It indexes them, because the queue asks it for hundreds of proposals. All lists are
+// sorted by time.
 type ledger struct {
 	rateLimit   *candorv1alpha1.PullRequestBudget
 	now         time.Time

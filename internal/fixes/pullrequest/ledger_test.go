@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func withRelease(namespace string, score int32, release int) candorv1alpha1.ImageUpdate {
@@ -48,7 +49,38 @@ func TestTheQueuePlaysATurnAsReserveWouldStoreIt(t *testing.T) {
 	g.Expect(results).To(And(HaveLen(2), HaveEach(BeNumerically(">", 500))))
 }
 
-// BenchmarkWaitFor checks the last of 600 waiting proposals, after 300 namespaces have taken one sidecar.
+func TestASharedReleaseAheadCountsAsItWillBeStored(t *testing.T) {
+	inNamespaces := func(count int) (updates []candorv1alpha1.ImageUpdate) {
+		for i := range count {
+			updates = append(updates, withRelease(fmt.Sprint("team", i), 90, 1))
+		}
+		return updates
+	}
+	twiceInOne := append(inNamespaces(2), withRelease("team1", 80, 1))
+
+	for name, test := range map[string]struct {
+		ahead []candorv1alpha1.ImageUpdate
+		limit int32
+		want  candorv1alpha1.WaitReason
+	}{
+		"many namespaces count once":            {inNamespaces(maxAttempts - 1), 2, ""},
+		"each of them takes a recorded attempt": {inNamespaces(maxAttempts), 2, candorv1alpha1.WaitMoreUrgent},
+		"a namespace's second one counts again": {append(twiceInOne, withRelease("team0", 70, 2)), 3, candorv1alpha1.WaitMoreUrgent},
+		"that second one leaves the rest":       {twiceInOne, 3, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			settings := *clusterSettings
+			settings.PullRequestBudget = &candorv1alpha1.PullRequestBudget{MaxPullRequests: 2}
+			q := newQueue(append([]candorv1alpha1.ImageUpdate{withRelease("shop", 1, 9)}, test.ahead...)...)
+			q.SettingsFor = func(string) *imageupdate.Settings { return &settings }
+			q.Operating.Spec.PullRequestRateLimit = &candorv1alpha1.PullRequestBudget{MaxPullRequests: test.limit}
+
+			NewWithT(t).Expect(q.check(NewWithT(t), 0)).To(Equal(test.want))
+		})
+	}
+}
+
+// BenchmarkWaitFor checks one of 600 waiting proposals, after 300 namespaces have taken one sidecar.
 func BenchmarkWaitFor(b *testing.B) {
 	q := newQueue()
 	q.Operating.Spec.PullRequestRateLimit = &candorv1alpha1.PullRequestBudget{MaxPullRequests: 1000}
