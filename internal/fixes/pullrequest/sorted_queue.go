@@ -140,7 +140,8 @@ func (q *SortedQueue) isCrowdedOut(own position, settings *imageupdate.Settings,
 	for _, other := range q.listAhead(own.claim) {
 		// Only the cluster's limit connects two namespaces, and its default skips an exempt pull request.
 		namespace := other.update.Namespace
-		if hasDefaultLimit && namespace != own.update.Namespace && (own.request().isExempt || other.request().isExempt) {
+		isEitherExempt := own.request().isExempt || other.request().isExempt
+		if hasDefaultLimit && isEitherExempt && namespace != own.update.Namespace {
 			continue
 		}
 		if fullNamespaces.Has(namespace) && !other.isCounted {
