@@ -145,8 +145,9 @@ bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) 
 PINNER := $(if $(filter true,$(USE_IMAGE_DIGESTS)),$(CRANE))
 pin = $(if $(PINNER),$$(printf '%s\n' $1 | xargs -n 1 $(PINNER) digest --full-ref),"$1")
 
+# On two cores, the tests with Trivy Operator take most of an hour. Unlike the timeout of "go test", that of Ginkgo lets them clean up.
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
-	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v $(if $(FOCUS),-ginkgo.focus="$$FOCUS")
+	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 0 ./test/e2e -ginkgo.timeout=2h -ginkgo.v $(if $(FOCUS),-ginkgo.focus="$$FOCUS")
 
 FIRST_TARGETS := demo test test-unit presubmit fmt lint generate manifests
 
