@@ -281,7 +281,8 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	u.Protect("candor/*")
 	change.Branch = "candor/protected"
 	_, err = r.CreateBranch(ctx, change)
-	g.Expect(statusOf(err)).To(Equal(map[forge.Provider]int{forge.GitHub: 422, forge.GitLab: 403, forge.Gitea: 500}[o.Provider]), "%v", err)
+	refusals := map[forge.Provider][]int{forge.GitHub: {422}, forge.GitLab: {403}, forge.Gitea: {500, 403}} // Gitea 1.25 and 1.27
+	g.Expect(statusOf(err)).To(BeElementOf(refusals[o.Provider]), "%v", err)
 	g.Expect(forge.RemedyOf(err)).To(ContainSubstring("branchPrefix"))
 
 	t.Log("reports a missing repository and a wrong token")

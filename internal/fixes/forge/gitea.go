@@ -47,8 +47,10 @@ func adviseOnGitea(f failure) string {
 		return "Store a token with the scopes write:repository and write:issue in Secret " + f.options.Secret + "."
 	case isForbidden && f.mentions("permission to write"):
 		return adviseWriteAccess(f.options)
+	case isForbidden && f.writesTo("/contents") && f.mentions("protected"):
+		return remedyBranch
 	case f.Status == http.StatusInternalServerError && f.writesTo("/contents"):
-		return "Gitea responds with status 500 if a rule protects the branch's name, or if another branch has the name of its directory. " +
+		return "Gitea can respond with status 500 if a rule protects the branch's name, or if another branch has the name of its directory. " +
 			"In those cases, set fixes.rules.branchPrefix. Candor will retry."
 	default:
 		return ""

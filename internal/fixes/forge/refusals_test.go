@@ -103,6 +103,19 @@ func TestEachRestrictionOfGiteaGetsItsOwnRemedy(t *testing.T) {
 	expectRefusal(t, with(s.Token), "^Unarchive", true)
 }
 
+// This is the response of Gitea 1.27.3, which is newer than the one that the other tests install.
+func TestAProtectedBranchNameOnANewerGiteaGetsItsRemedy(t *testing.T) {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusForbidden)
+		_, _ = w.Write([]byte(`{"message": "Not allowed to push to protected branch candor/web"}`))
+	}))
+	t.Cleanup(s.Close)
+	r := connect(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Token: "token"})
+
+	_, err := r.CreateBranch(t.Context(), forge.Change{Base: "main", Branch: "candor/web", Message: "Update"})
+	NewWithT(t).Expect(forge.RemedyOf(err)).To(ContainSubstring("branchPrefix"), "%v", err)
+}
+
 func TestOnlyACertainlyLowRoleOnGitLabIsDenied(t *testing.T) {
 	const reporter = `"default_branch": "main", "permissions": {"project_access": {"access_level": 20}`
 	for project, isDenied := range map[string]bool{

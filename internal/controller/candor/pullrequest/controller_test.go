@@ -268,7 +268,12 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.Expect(repository.PullRequests()).To(HaveLen(1))
 
 	repository.Protect("candor/*")
-	f.Expect(f.expect(f.addUpdate("shop", "db"), 24*time.Hour, "GitUnavailable")).To(MatchRegexp("create branch candor/.*branchPrefix"))
+	refusal := f.reconcile(f.addUpdate("shop", "db"), 24*time.Hour)
+	f.Expect(refusal.Message).To(MatchRegexp("create branch candor/.*branchPrefix"))
+	f.Expect(refusal).To(Or( // the responses of Gitea 1.25 and 1.27
+		And(HaveField("Reason", "GitUnavailable"), HaveField("Message", ContainSubstring("status 500 "))),
+		And(HaveField("Reason", "GitRefused"), HaveField("Message", ContainSubstring("status 403 "))),
+	))
 	f.Expect(f.attempts()).To(BeEmpty())
 }
 
