@@ -42,6 +42,22 @@ func (f *giteaFixture) awaitConflict(mayConflict bool) {
 	f.Eventually(f.writer.read, 5*time.Minute, 100*time.Millisecond).WithArguments(int64(1)).Should(HaveField("MayConflict", mayConflict))
 }
 
+// settled returns the state that a user sees while Gitea is not comparing the branches. A push can start one more comparison at any time.
+func (f *giteaFixture) settled(m merger) (state forge.MergeState) {
+	f.Eventually(func() string {
+		state = m.state(1)
+		return state.Detail
+	}, 5*time.Minute, 100*time.Millisecond).ShouldNot(ContainSubstring("conflict"))
+	return state
+}
+
+// prepare returns the merge of the pull request as it is now, which must have no hold.
+func (f *giteaFixture) prepare(m merger) func() error {
+	pull, state := m.read(1), f.settled(m)
+	f.Expect(state.Hold).To(BeEmpty(), state.Detail)
+	return func() error { return m.Merge(m.t.Context(), pull, state) }
+}
+
 // merge retries while the refusal can pass.
 func (f *giteaFixture) merge() (err error) {
 	f.Eventually(func() bool {
@@ -77,10 +93,10 @@ func TestMergesOnGitea(t *testing.T) {
 	}
 
 	run("a protected branch gets the merge after its required check, with an allowed method", func(f *giteaFixture) {
-		unaware := f.administrator.prepare(1)
+		unaware := f.prepare(f.administrator)
 		f.protect(`"enable_status_check": true, "status_check_contexts": ["ci / *"]`)
 		f.configure(http.MethodPatch, "", `{"has_pull_requests": true, "allow_merge_commits": false, "allow_squash_merge": false}`)
-		f.Expect(f.writer.state(1)).To(And(HaveField("Hold", forge.HoldPending), HaveField("Detail", ContainSubstring("ci / *"))))
+		f.Expect(f.settled(f.writer)).To(And(HaveField("Hold", forge.HoldPending), HaveField("Detail", ContainSubstring("ci / *"))))
 		f.Expect(unaware()).To(And(MatchError(ContainSubstring("required status checks")), Satisfy(forge.MayPassLater)))
 		f.Expect(f.writer.GetChecks(t.Context(), f.writer.read(1))).To(BeZero())
 
@@ -93,15 +109,15 @@ func TestMergesOnGitea(t *testing.T) {
 	})
 
 	run("a required review is awaited, also by an administrator", func(f *giteaFixture) {
-		unaware := f.administrator.prepare(1)
+		unaware := f.prepare(f.administrator)
 		f.protect(`"required_approvals": 1`)
-		f.Expect(f.writer.state(1).Hold).To(Equal(forge.HoldApproval))
-		f.Expect(f.administrator.state(1).Hold).To(Equal(forge.HoldApproval))
+		f.Expect(f.settled(f.writer).Hold).To(Equal(forge.HoldApproval))
+		f.Expect(f.settled(f.administrator).Hold).To(Equal(forge.HoldApproval))
 		f.Expect(forge.HoldOf(unaware())).To(Equal(forge.HoldApproval))
 
 		f.AddReview(1, "APPROVED")
 		f.AddReview(1, "REQUEST_CHANGES")
-		f.Expect(f.writer.state(1).Hold).To(Equal(forge.HoldApproval), "the approval was withdrawn")
+		f.Expect(f.settled(f.writer).Hold).To(Equal(forge.HoldApproval), "the approval was withdrawn")
 
 		f.AddReview(1, "APPROVED")
 		f.AddReview(1, "COMMENT")
@@ -109,9 +125,9 @@ func TestMergesOnGitea(t *testing.T) {
 	})
 
 	run("a user who is not on the list of mergers has no permission", func(f *giteaFixture) {
-		unaware := f.writer.prepare(1)
+		unaware := f.prepare(f.writer)
 		f.protect(`"enable_merge_whitelist": true, "merge_whitelist_usernames": ["shop"]`)
-		f.Expect(f.writer.state(1).Hold).To(Equal(forge.HoldPermission))
+		f.Expect(f.settled(f.writer).Hold).To(Equal(forge.HoldPermission))
 		f.Expect(forge.HoldOf(unaware())).To(Equal(forge.HoldPermission))
 	})
 
@@ -127,7 +143,7 @@ func TestMergesOnGitea(t *testing.T) {
 	})
 
 	run("a late commit is not merged", func(f *giteaFixture) {
-		judged, merge := f.writer.read(1), f.writer.prepare(1)
+		judged, merge := f.writer.read(1), f.prepare(f.writer)
 		f.Commit("update", notes)
 		f.Expect(f.writer.GetMergeState(t.Context(), judged)).To(HaveField("Hold", forge.HoldPending))
 
@@ -140,7 +156,7 @@ func TestMergesOnGitea(t *testing.T) {
 	})
 
 	run("a conflict is not merged, and looks like a comparison in progress", func(f *giteaFixture) {
-		merge := f.writer.prepare(1)
+		merge := f.prepare(f.writer)
 		f.Commit("main", map[string]string{valuesPath: "tag: 2.0.0\n"})
 		f.Expect(merge()).NotTo(Succeed())
 
