@@ -27,12 +27,14 @@ import (
 const Owner = "shop"
 
 // configuration omits the costly parts of a start that no test needs: the key for OAuth2, the translations and the search index.
+// Tests and Pods reach Gitea at different addresses, and must get the same links, so it builds those from ROOT_URL.
 const configuration = `RUN_MODE = prod
 I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
 [server]
 HTTP_ADDR = 127.0.0.1
 HTTP_PORT = %d
 ROOT_URL = %s/
+PUBLIC_URL_DETECTION = legacy
 DISABLE_SSH = true
 OFFLINE_MODE = true
 [database]
