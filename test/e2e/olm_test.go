@@ -400,8 +400,11 @@ func waitForCSV(ctx context.Context, version string) {
 	Eventually(getCSVField).WithContext(ctx).WithArguments(version, "{.status.phase}").WithTimeout(5 * time.Minute).Should(Equal("Succeeded"))
 }
 
-// canI returns the output of "kubectl auth can-i". It ignores the exit code, which is nonzero when the answer is "no".
+// canI returns the answer of "kubectl auth can-i". It ignores the exit code, which is nonzero when the answer is "no". It also omits the
+// explanation, which appears while OLM has deleted an old version's Role but not yet its RoleBinding.
 func canI(ctx context.Context, args ...string) string {
 	GinkgoHelper()
-	return run(ctx, "bash", append([]string{"-c", `"$0" "$@" || true`, kubectlName()}, args...)...)
+	output := run(ctx, "bash", append([]string{"-c", `"$0" "$@" || true`, kubectlName()}, args...)...)
+	answer, _, _ := strings.Cut(output, " - ")
+	return answer
 }
