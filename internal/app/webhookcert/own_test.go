@@ -37,6 +37,8 @@ type fakeCluster struct {
 	reads, writes atomic.Int32
 	// errors maps a verb and kind, such as "update Secret", to the error that matching requests return.
 	errors map[string]error
+	// forbidsWatches can change while a replica runs.
+	forbidsWatches atomic.Bool
 }
 
 func newFakeCluster() *fakeCluster {
@@ -56,8 +58,8 @@ func newFakeCluster() *fakeCluster {
 			return c.Get(ctx, key, o, options...)
 		},
 		Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
-			if err := cluster.errors["watch"]; err != nil {
-				return nil, err
+			if cluster.forbidsWatches.Load() {
+				return nil, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("access denied"))
 			}
 			return c.Watch(ctx, list, options...)
 		},
@@ -290,7 +292,7 @@ func TestTheCertificateIsCheckedOnlyAfterAChange(t *testing.T) {
 		g.Expect(cluster.verifyCertificate(t, o).NotAfter).To(Equal(cluster.clock.Now().Add(certificateLifetime)))
 
 		// An installation can have the permissions of an earlier version.
-		cluster.errors["watch"] = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("access denied"))
+		cluster.forbidsWatches.Store(true)
 		pass(maxWatchTime)
 		removeBundle()
 		pass(checkInterval)

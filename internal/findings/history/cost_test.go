@@ -1,6 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
+// The race detector changes how much a program allocates.
+//go:build !race
+
 package history
 
 import (
