@@ -28,6 +28,14 @@ func locateReleaseFiles(repository, version string) string {
 	return fmt.Sprintf("https://github.com/%s/releases/download/v%s", repository, version)
 }
 
+// locateRunbooks returns the URL of the directory with the runbooks, or "" if no repository publishes this build.
+func locateRunbooks(repository string) string {
+	if repository == "" {
+		return ""
+	}
+	return "https://github.com/" + repository + "/blob/main/docs/runbooks"
+}
+
 // addInstallationCheck returns nil unless OLM has installed Candor.
 func (b *builder) addInstallationCheck() (*status.Installation, error) {
 	dir := cmp.Or(b.deps.ReleaseFilesDir, releaseFilesDir)

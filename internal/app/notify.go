@@ -107,7 +107,7 @@ func addNotifications(b *builder, workers int) error {
 		Client: b.mgr.GetClient(), APIReader: b.apiReader, Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Reports: b.cluster, Exploits: b.exploits, ClusterNamespace: b.providers.ClusterNamespace, Page: o.UIURL,
 		Metrics: b.metrics, Watchdog: b.watchdog, Cluster: o.ClusterName, GroupingDelay: o.GroupingDelay, DigestInterval: o.DigestInterval,
-		Grace: b.options.EvidenceGrace,
+		Grace: b.options.EvidenceGrace, Runbooks: locateRunbooks(Repository),
 	}
 	options := lifecycle.NewOptions(b.deps.Clock, workers, func(key notification.SinkKey) string { return key.Namespace })
 	// Use a longer backoff than the other controllers do, because each retry checks all of the sink's Findings.

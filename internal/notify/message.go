@@ -121,7 +121,7 @@ func (r *recipient) resourceOf(f *candorv1alpha1.Finding) sinkformat.Resource {
 func (r *recipient) newMessage(kind sinkformat.Kind, key ...string) Message {
 	return Message{Message: sinkformat.Message{
 		Kind: kind, Cluster: r.Cluster, Namespace: r.Policy.Namespace, Policy: r.Policy.Name, Sink: r.Sink, Time: r.now.UTC(),
-		Key: hash(append(key, string(r.Policy.UID), r.Sink.Name, string(kind))...), Page: r.Page,
+		Key: hash(append(key, string(r.Policy.UID), r.Sink.Name, string(kind))...), Page: r.Page, Runbooks: r.Runbooks,
 	}}
 }
 

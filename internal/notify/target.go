@@ -40,6 +40,8 @@ const (
 type Target struct {
 	// Cluster is the cluster name shown in messages. It may be empty.
 	Cluster string
+	// Runbooks is the URL of the directory with the runbooks. It can be empty.
+	Runbooks string
 	// Page is the address of the shared web page, to which messages link. It may be empty, and it is part of no key or label.
 	Page   pageurl.Base
 	Policy *candorv1alpha1.SignalPolicy

@@ -89,7 +89,9 @@ func (m Message) alarmAlerts() []Alert {
 			continue
 		}
 
-		annotations["runbook_url"] = alarmRunbook
+		if m.Runbooks != "" {
+			annotations["runbook_url"] = m.Runbooks + "/CandorRolloutFailed.md"
+		}
 		if a.PullRequest != "" {
 			annotations["pull_request"] = a.PullRequest
 		}
@@ -104,8 +106,6 @@ func (m Message) alarmAlerts() []Alert {
 	}
 	return alerts
 }
-
-const alarmRunbook = "https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorRolloutFailed.md"
 
 // labelAlarm returns the labels that the Prometheus alert of the same name has too, and those of the workload.
 func (m Message) labelAlarm(a candorv1alpha1.Alarm) map[string]string {

@@ -54,6 +54,8 @@ type Message struct {
 	Time time.Time
 	// Page is the address of the shared page, if there is one.
 	Page pageurl.Base
+	// Runbooks is the URL of the directory with the runbooks. It can be empty.
+	Runbooks string
 
 	// Of the following fields, only the one that corresponds to Kind is set. The digest of a chat sink can also have Events.
 	Events  []Event

@@ -81,6 +81,8 @@ type Reconciler struct {
 	Cluster string
 	// Page is the address of the shared page that messages link to. It can be empty.
 	Page pageurl.Base
+	// Runbooks is the URL of the directory with the runbooks. It can be empty.
+	Runbooks string
 	// ClusterNamespace holds the Secrets for the sinks of ClusterSignalPolicies.
 	ClusterNamespace string
 	// GroupingDelay is how long to collect changes before sending them in one message.
@@ -127,7 +129,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
-		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(), ExploitOutages: r.Exploits.Outages(),
+		Alerts: &m.alerts, News: &m.news, Page: r.Page, Runbooks: r.Runbooks,
+		HasExploitData: r.Exploits.Get().HasKEV(), ExploitOutages: r.Exploits.Outages(),
 		Grace: r.Grace,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
