@@ -27,6 +27,10 @@ type environment struct {
 }
 
 var _ = DescribeTable("A day of trial costs a few writes, to the API server and to Git", Label("scenario"), func(ctx SpecContext, teams, images int) {
+	// The images are scanned in any order, so one wait can include the work for all of them.
+	SetDefaultEventuallyTimeout(busyTimeout * time.Duration(1+teams*images/25))
+	DeferCleanup(SetDefaultEventuallyTimeout, busyTimeout)
+
 	options.Notify.ClusterName = "shop"
 	restart(ctx, nil)
 	DeferCleanup(func(ctx SpecContext) {
