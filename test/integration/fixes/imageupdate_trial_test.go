@@ -72,7 +72,11 @@ var _ = DescribeTable("A day of trial costs a few writes, to the API server and 
 
 	By("merging and deploying it in staging")
 	for _, e := range stagings {
-		p.awaitUpdate(ctx, e.team, e.vulnerable).Should(HaveField("State", candorv1alpha1.UpdatePullRequestOpen))
+		// At most 60 pull requests open in an hour, which is too slow for the short steps of awaitUpdate.
+		await(5*time.Minute, func() candorv1alpha1.ImageUpdateState {
+			Expect(p.scanJobs(ctx)).To(Succeed())
+			return e.readUpdate(ctx, e.vulnerable).State
+		}).Should(Equal(candorv1alpha1.UpdatePullRequestOpen))
 	}
 	for _, e := range stagings {
 		git.Merge(e.readUpdate(ctx, e.vulnerable).PullRequest.Number)
