@@ -120,11 +120,12 @@ var _ = Describe("Owners", func() {
 
 	It("are set at creation, and stay when the workload is deleted", func(ctx SpecContext) {
 		t := NewTeam(ctx)
-		useOwnerLabel(ctx)
 		setTeam(ctx, namespaceOf(t), "shop")
 		deployment := builder.Deployment(t.Name, "api")
 		deployment.Labels = map[string]string{"team": "payments"}
 		t.Apply(ctx, deployment)
+		// Settle does not wait for the events of the label's watch, so the Deployment must be in its first list.
+		useOwnerLabel(ctx)
 		revision := builder.ReplicaSet(deployment, t.Name, "api-1", 1)
 		report := builder.VulnerabilityReport(t.Name, "ReplicaSet", "api-1", "nginx", builder.Vulnerabilities(1, "HIGH"))
 		api := t.FindingFor(ctx, findings.Identity{Provider: "trivy", Kind: "Deployment", Name: "api", Container: "nginx"})
